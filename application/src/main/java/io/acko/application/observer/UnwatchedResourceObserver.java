@@ -34,7 +34,7 @@ public final class UnwatchedResourceObserver implements ClusterObserver {
                 new PendingPods(cluster).addTo(UnwatchedResourceQuery.of(cluster)), cluster),
             cluster);
     if (!cluster.pods().isEmpty()) {
-      // Read all PDBs, so that the status can report a second one that selects these pods and
+      // Read all PDBs, so that the status can report a second PDB that selects these pods and
       // blocks their eviction.
       query = query.withSelectorsOf(ObjectKind.POD_DISRUPTION_BUDGET);
     }

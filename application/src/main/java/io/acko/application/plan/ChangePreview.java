@@ -11,10 +11,11 @@ import java.util.Optional;
 /**
  * The effect that a proposed spec would have on a cluster.
  *
- * @param observed the observed cluster with its stored spec; empty if it would be created
+ * @param observed the observed cluster with its stored spec; empty if the cluster does not exist
+ *     yet
  * @param next the first reconcile after the change
- * @param then the second reconcile, assuming that the API server accepted every step of the first;
- *     empty if it cannot be predicted
+ * @param then the second reconcile, assuming that the API server accepted every step of the first
+ *     reconcile; empty if the second reconcile cannot be predicted
  * @param rejection why the operator would reject the spec
  */
 public record ChangePreview(

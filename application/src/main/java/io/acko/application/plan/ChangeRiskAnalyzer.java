@@ -70,8 +70,8 @@ public final class ChangeRiskAnalyzer {
   }
 
   /**
-   * Adds the risk of lowering min-cluster-size. That restarts no pod, but lets the cluster serve
-   * while records are missing.
+   * Adds the risk of lowering min-cluster-size. Lowering the value restarts no pod, but can let the
+   * cluster serve clients while records are missing.
    */
   private void lowerMinimum(int minimum) {
     int present =

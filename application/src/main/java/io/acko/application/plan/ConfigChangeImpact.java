@@ -17,8 +17,9 @@ import java.util.Optional;
  * How the configuration changes for a group of pods. The pods are in one rack and currently run the
  * same configuration.
  *
- * @param running their configuration and its difference from the desired one; empty if it matches
- *     neither the stored spec nor one that the status records
+ * @param running how the configuration of these pods differs from the desired configuration. Empty
+ *     if their configuration is unknown, because it matches neither the stored spec nor a spec in
+ *     the status
  */
 public record ConfigChangeImpact(int rack, List<String> pods, Optional<ConfigUpdate> running) {
   public ConfigChangeImpact {
@@ -35,7 +36,10 @@ public record ConfigChangeImpact(int rack, List<String> pods, Optional<ConfigUpd
     return running.filter(ConfigUpdate::avoidsRestart).isPresent();
   }
 
-  /** Groups the pods that do not run the desired configuration by rack and change. */
+  /**
+   * Finds the pods that do not run the desired configuration, and groups them by rack and by the
+   * change that they need.
+   */
   public static List<ConfigChangeImpact> of(
       ClusterResource stored, ClusterSpec desired, List<ObservedPod> pods) {
     List<ConfigChangeImpact> all = new ArrayList<>();

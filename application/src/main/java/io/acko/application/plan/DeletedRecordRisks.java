@@ -22,8 +22,8 @@ public final class DeletedRecordRisks {
   private DeletedRecordRisks() {}
 
   /**
-   * Returns the risks. Pod IPs are often unreachable from the user's machine, so missing statistics
-   * are a risk too.
+   * Returns the risks. Missing server statistics are also reported as a risk. The statistics are
+   * often missing, because the user's machine cannot reach the pod IPs.
    *
    * @param cluster the observed cluster with the proposed spec
    * @param simulated whether the statistics come from a simulation, which has had no deletes

@@ -7,11 +7,14 @@ public enum PlanVerdict {
    * found.
    */
   WOULD_PROCEED,
-  /** The result depends on how much data the cluster stores, and that is not known. */
+  /** The result depends on how much data the cluster stores, and this amount is unknown. */
   UNKNOWN,
   /** The operator would wait for the user to act. */
   WOULD_WAIT,
-  /** The change could lose data, with or without a wait for consent. */
+  /**
+   * The change could lose data, whether or not the operator would first wait for the user's
+   * consent.
+   */
   COULD_LOSE_DATA,
   /** The spec is invalid, or the cluster cannot be read. */
   ERROR

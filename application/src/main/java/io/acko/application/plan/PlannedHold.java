@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 /**
  * Predicts a hold during the restart of a pod. When a pod leaves, the other Aerospike nodes
  * normally copy its records. If the copies would not fit, the nodes hold (pause) migrations until
- * the pod is back, and its records have one running copy fewer (ADR 0096).
+ * the pod is back. During this hold, the pod's records have one running copy fewer (ADR 0096).
  *
- * @param deadline how long after the pod has left the copying begins anyway; empty if the spec sets
- *     no {@code maxMigrationHold}
+ * @param deadline the longest hold, counted from when the pod leaves. After this time, the nodes
+ *     copy the records anyway. The value is empty if the spec sets no {@code maxMigrationHold}
  * @param namespaces the replicated namespaces of the pod
  */
 public record PlannedHold(String pod, Optional<Duration> deadline, List<Namespace> namespaces) {

@@ -13,7 +13,7 @@ public record PodImpact(String pod, Action action, List<String> why) {
     why = List.copyOf(why);
   }
 
-  /** Returns whether its server stops. */
+  /** Returns whether the pod's server stops. */
   public boolean stops() {
     return switch (action) {
       case UNCHANGED, CREATE, RECONFIGURE -> false;

@@ -32,7 +32,7 @@ import java.util.Optional;
 /**
  * The objects that the first reconcile of a cluster would apply, in order.
  *
- * @param waitReasons what that reconcile would wait for before applying more
+ * @param waitReasons what the first reconcile would wait for before it applies more objects
  * @param rejection why the spec is invalid; there are no objects in that case
  */
 public record RenderedManifests(

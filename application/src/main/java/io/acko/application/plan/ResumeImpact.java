@@ -23,7 +23,10 @@ public final class ResumeImpact {
   private final ClusterSpec resumed;
   private final ClusterSpec desired;
 
-  /** Takes the cluster with the spec with which it resumes, and the spec that follows. */
+  /**
+   * Creates the preview. The cluster resumes with the spec in {@code observed}, and {@code desired}
+   * is applied afterwards.
+   */
   public ResumeImpact(ObservedCluster observed, ClusterSpec desired) {
     this.observed = observed;
     this.resumed = observed.spec();

@@ -33,7 +33,10 @@ public final class RolloutForecaster {
   private final List<PodImpact> pods;
   private final List<ConfigChangeImpact> configuration;
 
-  /** Takes the first reconciles with the proposed spec, of which there is at least one. */
+  /**
+   * Creates the forecaster. {@code decisions} lists the first reconciles with the proposed spec,
+   * and must not be empty.
+   */
   public RolloutForecaster(
       List<ReconcileDecision> decisions,
       List<PodImpact> pods,
@@ -47,7 +50,10 @@ public final class RolloutForecaster {
     this.configuration = configuration;
   }
 
-  /** Returns the forecast for a new cluster or a rejected spec, which affect no records. */
+  /**
+   * Returns the forecast for a new cluster or a rejected spec. In both cases, no records are
+   * affected.
+   */
   public static RolloutForecast withoutSteps(ReconcileDecision next) {
     return new RolloutForecast(
         new Reading.Known<>(List.of()), waits(next).toList(), List.of(), List.of());
@@ -85,8 +91,9 @@ public final class RolloutForecaster {
   }
 
   /**
-   * Returns the current usage. It is unknown if a serving node does not respond to this process,
-   * because the operator may reach that node and decide on different figures.
+   * Returns the current usage. The usage is unknown if a serving Aerospike node does not respond to
+   * this process. The operator may still reach that node, and would then decide with different
+   * numbers.
    */
   private Reading<ClusterCapacity> measure() {
     if (resumesFirst()) {
@@ -138,9 +145,9 @@ public final class RolloutForecaster {
   }
 
   /**
-   * Returns whether {@link RolloutWalk} decides about this wait instead. For example, the first
-   * reconcile may find no room for a pod's removal, although earlier steps of the change will make
-   * room.
+   * Returns whether to ignore a wait of the first reconciles, because {@link RolloutWalk} checks
+   * the same step later. For example, the first reconcile may find no room for a pod's removal,
+   * although earlier steps of the change will make room.
    */
   private boolean isJudgedLater(Problem wait) {
     return LaterDisruption.judges(wait.reason()) && wait.subjects().stream().anyMatch(this::stops);

@@ -218,7 +218,7 @@ final class RolloutWalk {
     capacity = Optional.of(effects.getLast().completed());
   }
 
-  /** Racks in the order of the spec, in each the highest ordinal first. */
+  /** Returns the pods to restart, rack by rack. Within a rack, the highest ordinal comes first. */
   private List<String> restarts() {
     return context.topology().statefulSets().stream()
         .flatMap(set -> set.pods().reversed().stream())
@@ -226,7 +226,10 @@ final class RolloutWalk {
         .toList();
   }
 
-  /** The rack with the largest surplus loses its last pod first. */
+  /**
+   * Returns the pods to remove, in order. The next pod is always the last pod of the rack that
+   * exceeds its desired size the most.
+   */
   private List<String> removals() {
     return context.topology().pods().stream()
         .filter(pods(PodImpact.Action.REMOVE)::contains)

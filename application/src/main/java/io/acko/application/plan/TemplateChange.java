@@ -13,8 +13,8 @@ import java.util.Map;
  * The templates that the user applies together with a cluster.
  *
  * @param specs the template specs by name, which replace the stored ones
- * @param resync whether the cluster's manifest has the resync annotation. Without it, the cluster
- *     keeps its copy of an edited template
+ * @param resync whether the cluster's manifest has the resync annotation. Without the annotation,
+ *     the cluster ignores an edit of the template and keeps its earlier copy
  */
 public record TemplateChange(Map<String, JsonObject> specs, boolean resync) {
   /** Leaves the stored templates as they are. */

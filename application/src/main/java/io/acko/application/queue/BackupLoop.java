@@ -17,8 +17,9 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * Starts the reconciles of backups, restores and schedules when they are due. Its queue is separate
- * from that of the {@link ReconcileLoop}, so that they never delay the reconcile of a cluster.
+ * Starts the reconciles of backups, restores and schedules when they are due. This loop does not
+ * share a queue with the {@link ReconcileLoop}, so its work never delays the reconcile of a
+ * cluster.
  */
 public final class BackupLoop extends WorkLoop<BackupKey> {
 
@@ -33,7 +34,7 @@ public final class BackupLoop extends WorkLoop<BackupKey> {
   /**
    * Creates a loop.
    *
-   * @param executor must not be shared with another loop, because it has one timer
+   * @param executor must not be shared with another loop, because an executor has only one timer
    * @param problems receives the failed API requests and unexpected exceptions, for the log
    */
   public BackupLoop(
@@ -46,7 +47,10 @@ public final class BackupLoop extends WorkLoop<BackupKey> {
     this.problems = problems;
   }
 
-  /** Enqueues a resource that was added, changed or deleted, and those that it can affect. */
+  /**
+   * Enqueues a resource that was added, changed or deleted, and also the resources that this change
+   * can affect.
+   */
   public void changed(BackupResource resource) {
     changed(resource.metadata().key());
     reconcile.affectedBy(resource).forEach(this::changed);
@@ -59,7 +63,10 @@ public final class BackupLoop extends WorkLoop<BackupKey> {
         () -> requeue(key, run(key), /* forget= */ true));
   }
 
-  /** An unexpected exception must not stop the reconciliation of a resource permanently. */
+  /**
+   * Runs one reconcile. An unexpected exception leads to a retry, so that a bug cannot stop the
+   * reconciliation of a resource permanently.
+   */
   private Requeue run(BackupKey key) {
     try {
       return switch (reconcile.run(key)) {

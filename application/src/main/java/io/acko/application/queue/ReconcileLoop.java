@@ -20,7 +20,7 @@ import java.util.TreeSet;
 /**
  * Starts reconciles when they are due, and polls the Aerospike nodes in between.
  *
- * <p>Clusters are reconciled independently, so one with unresponsive nodes does not delay the
+ * <p>Clusters are reconciled independently, so a cluster with unresponsive nodes does not delay the
  * others.
  */
 public final class ReconcileLoop extends WorkLoop<ClusterKey> {
@@ -88,7 +88,8 @@ public final class ReconcileLoop extends WorkLoop<ClusterKey> {
 
   /**
    * Polls all clusters together, because a CPU wake-up costs more than a poll. A cluster whose last
-   * poll has not ended is skipped, or polls would accumulate ahead of reconciles when CPU is short.
+   * poll has not ended is skipped. Otherwise polls would accumulate ahead of reconciles when CPU is
+   * short.
    */
   @Override
   Requeue startPolls(Instant now) {
@@ -114,7 +115,7 @@ public final class ReconcileLoop extends WorkLoop<ClusterKey> {
     }
   }
 
-  /** Returns the last multiple of the poll interval. */
+  /** Rounds the time down to a multiple of the poll interval. */
   private static Instant pollTime(Instant now) {
     long second = now.getEpochSecond();
     return Instant.ofEpochSecond(second - Math.floorMod(second, NodePoll.INTERVAL.toSeconds()));

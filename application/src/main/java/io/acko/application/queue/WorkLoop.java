@@ -23,7 +23,7 @@ public abstract sealed class WorkLoop<K extends Comparable<K>> permits Reconcile
     this.queue = new WorkQueue<>(spacing);
   }
 
-  /** Passes a reconcile to the executor. It must end with a call of {@link #requeue}. */
+  /** Passes a reconcile to the executor. The reconcile must end with a call of {@link #requeue}. */
   abstract void start(K key);
 
   /** Starts the polls that are due between reconciles, and returns when the next ones are due. */

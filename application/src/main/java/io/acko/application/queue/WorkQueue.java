@@ -23,13 +23,19 @@ final class WorkQueue<K extends Comparable<K>> {
   /** How long a change waits for related changes. */
   static final Duration DEBOUNCE = Duration.ofMillis(100);
 
-  /** A larger backward step of the clock is treated as a clock adjustment. */
+  /**
+   * If the time goes back by more than this duration, the queue assumes that the clock was
+   * adjusted.
+   */
   static final Duration CLOCK_STEP_THRESHOLD = Duration.ofSeconds(5);
 
   /** The longest timer. It bounds the delay after the wall clock jumps forward. */
   static final Duration MAX_TIMER = Duration.ofMinutes(1);
 
-  /** How soon a loop asks a saturated executor again, unless a reconcile ends earlier. */
+  /**
+   * How long a loop waits before it checks a saturated executor again. The loop also checks
+   * whenever a reconcile ends.
+   */
   static final Duration SATURATED_RETRY = Duration.ofMillis(20);
 
   private final Map<K, Entry> entries = new TreeMap<>();
@@ -56,7 +62,8 @@ final class WorkQueue<K extends Comparable<K>> {
    * The state of one resource. It has no due time while it is being reconciled.
    *
    * @param dirty whether it has changed since the last reconcile started
-   * @param triggered whether a change, and not only a requeue, preceded the last reconcile
+   * @param triggered whether the resource had changed before the last reconcile started; false if
+   *     only a requeue caused that reconcile
    */
   private record Entry(
       Optional<Instant> due, boolean running, boolean dirty, boolean triggered, Instant started) {
@@ -119,7 +126,10 @@ final class WorkQueue<K extends Comparable<K>> {
     return next;
   }
 
-  /** Requeues a resource after its reconcile; earlier if it changed in the meantime. */
+  /**
+   * Requeues a resource after its reconcile. If the resource changed during the reconcile, it can
+   * be due earlier than {@code requeue} requests.
+   */
   void finished(K key, Requeue requeue, Instant now) {
     adjustForClock(now);
     Entry entry = entries.get(key);

@@ -17,15 +17,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Checks the objects of a plan with a server-side dry run before the first write, so that a
- * permanent rejection names every object and leaves no change partly applied.
+ * Checks the objects of a plan with a server-side dry run before the first write. If the API server
+ * rejects objects permanently, the operator can then report all rejected objects together, and
+ * leaves no change partly applied.
  */
 final class DryRun {
   private DryRun() {}
 
   /**
-   * Returns the steps to check. A single object needs no dry run, because its write is atomic,
-   * unless it is a preflight pod: see {@link #preflightRejections}.
+   * Returns the steps to check. A single object needs no dry run, because its write is atomic. The
+   * exception is a preflight pod: see {@link #preflightRejections}.
    */
   static List<WriteStep.Apply> of(ReconcilePlan plan) {
     List<WriteStep.Apply> objects =
@@ -67,8 +68,8 @@ final class DryRun {
 
   /**
    * Returns whether the whole plan must be dropped because a StatefulSet cannot be written. In a
-   * new cluster, the other steps would leave it partly created. In an existing cluster, steps such
-   * as the PDB update would follow the rejected spec.
+   * new cluster, the other steps would leave the cluster partly created. In an existing cluster,
+   * steps such as the PDB update would follow the rejected spec.
    */
   static boolean invalidatesPlan(ReconcileDecision decision, List<WriteStep> excluded) {
     List<PlannedStep> steps = decision.plan().planned();

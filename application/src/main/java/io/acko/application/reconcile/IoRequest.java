@@ -16,7 +16,8 @@ import java.util.List;
 /**
  * An I/O operation that a {@link ReconcileRun} needs next.
  *
- * <p>Requests are values, so the simulator can advance time or crash the operator between any two.
+ * <p>Requests are values, so the simulator can advance time or crash the operator between any two
+ * requests.
  */
 public sealed interface IoRequest {
 
@@ -55,7 +56,10 @@ public sealed interface IoRequest {
   /** Runs a server-side dry run. The response is {@link IoResponse.DryRunCompleted}. */
   record DryRunApply(ClusterResource owner, List<WriteStep.Apply> steps) implements IoRequest {}
 
-  /** Asks whether pods could start again. The response is {@link IoResponse.SuccessorsChecked}. */
+  /**
+   * Asks whether the pods that are about to stop could start again. The response is {@link
+   * IoResponse.SuccessorsChecked}.
+   */
   record CheckSuccessors(SuccessorQuery query) implements IoRequest {}
 
   /** Reads resource versions without a cache. The response is {@link IoResponse.VersionsRead}. */

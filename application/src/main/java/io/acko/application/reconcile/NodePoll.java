@@ -21,8 +21,9 @@ import java.util.SortedMap;
  */
 public final class NodePoll {
   /**
-   * The time between polls. With it, a change is reported within 15 s even if three requests time
-   * out: in the previous reconcile, in the poll, and in the reconcile that the poll starts.
+   * The time between polls. With this interval, a change is reported within 15 s even if three
+   * requests time out: in the previous reconcile, in the poll, and in the reconcile that the poll
+   * starts.
    */
   public static final Duration INTERVAL = Duration.ofSeconds(8);
 
@@ -59,7 +60,7 @@ public final class NodePoll {
     return !summary(now.withServiceSince(service, service.at()), reported).equals(summary);
   }
 
-  /** Returns the values that are worth a reconcile. Client load alone changes none of them. */
+  /** Returns the values whose change starts a reconcile. Client load alone changes none of them. */
   private static List<Object> summary(
       ObservedCluster observed, SortedMap<String, NamespaceStatus> reported) {
     return List.of(

@@ -14,8 +14,10 @@ import java.util.Optional;
  * The state that one reconcile of a cluster passes to the next. It is not persisted: a new process
  * lists all objects, and that list is newer than any earlier write.
  *
- * @param resource the resource whose status backs off, to notice when the user edits it
- * @param usedTokens force-reconcile annotations that have had their retry but could not be removed
+ * @param resource the cluster resource as it was when its status write began to back off. It is
+ *     kept to detect an edit by the user
+ * @param usedTokens force-reconcile annotations that have already caused a retry, but could not be
+ *     removed
  * @param cache the validation result and the manifests of the last plan
  * @param retries the writes that are backing off
  */

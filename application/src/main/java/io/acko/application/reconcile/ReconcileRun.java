@@ -327,7 +327,10 @@ public final class ReconcileRun {
 
   // Reconciles that end without a status.
 
-  /** Ends a reconcile whose input was outdated. Closing the PDB is safe with any input. */
+  /**
+   * Ends a reconcile whose input was outdated. A planned step that closes the PDB still runs,
+   * because blocking pod evictions is safe with any input.
+   */
   private Progress<ReconcileDecision> discard(ReconcileDecision decision, String why) {
     runUnreported(decision, step -> closesPdb(step.step()));
     return end(after(ReconcileTimeouts.OUTDATED_PLAN), why);
@@ -342,7 +345,10 @@ public final class ReconcileRun {
                 || (protectsUnverified(decision, step) && !needsStatus(step.step())));
   }
 
-  /** Runs steps whose outcomes the breaker does not see, so only their own backoff limits them. */
+  /**
+   * Runs the selected steps without reporting their outcomes to the circuit breaker. Only the
+   * backoff of each step limits its retries.
+   */
   private void runUnreported(ReconcileDecision decision, Predicate<PlannedStep> selected) {
     for (PlannedStep step : decision.plan().planned()) {
       if (selected.test(step) && !retries.delays(step.step(), requests.now())) {
@@ -365,8 +371,8 @@ public final class ReconcileRun {
 
   /**
    * Returns whether a step is safe only together with a status write. Opening the PDB needs the
-   * stable state that the status records. A fence, which makes a delayed deletion of a pod fail, is
-   * recorded there too (ADR 0047).
+   * stable state that the status records. The status also records each fence, which is a write that
+   * makes a delayed deletion of a pod fail (ADR 0047).
    */
   private static boolean needsStatus(WriteStep step) {
     return step.target().kind() == ObjectKind.POD_DISRUPTION_BUDGET
@@ -382,7 +388,10 @@ public final class ReconcileRun {
             : "the status write had a conflict");
   }
 
-  /** Keeps polling the pods during the wait, because no watch event reports a migration. */
+  /**
+   * Ends the reconcile and waits for the next attempt to write the status. The operator keeps
+   * polling the pods during the wait, because no watch event reports a migration.
+   */
   private ReconcileRunResult awaitStatus(String why) {
     Requeue due = Requeue.at(status.nextAttempt().dueAt());
     boolean hasPods = planned.filter(decision -> !decision.observed().pods().isEmpty()).isPresent();

@@ -27,8 +27,8 @@ import java.util.TreeMap;
  *   <li>{@link #requiresLiveRead}: before an irreversible step, the cached resource versions must
  *       equal those of an uncached read. The same applies before a refill is cancelled or
  *       abandoned, or a data loss is reported.
- *   <li>{@link #requiresStatusConfirmation}: if the cached status may be outdated, a conditional
- *       write of that same status must succeed as well.
+ *   <li>{@link #requiresStatusConfirmation}: if the cached status may be outdated, the operator
+ *       writes the cached status back with a precondition, and this write must succeed.
  * </ol>
  *
  * <p>A refill is a restart in which the pod empties its storage and gets its records from the other
@@ -36,7 +36,8 @@ import java.util.TreeMap;
  *
  * @param written the versions of the operator's writes that the caches have not shown yet
  * @param newest the newest version of the cluster resource that any observation has shown
- * @param statusUncertain whether the last status write may have been applied without a response
+ * @param statusUncertain whether the API server may have applied the last status write, although
+ *     the operator received no confirmation
  */
 public record StaleCacheGuard(
     SortedMap<ObjectRef, ResourceVersion> written,
@@ -46,16 +47,16 @@ public record StaleCacheGuard(
       new StaleCacheGuard(Collections.emptySortedMap(), ResourceVersion.ZERO, false);
 
   /**
-   * The longest read of the nodes on which a pod removal may rely. After a node has left, the
-   * others report the old cluster for up to 2.9 s (Aerospike 8.1.2), so two readings must be at
-   * least that far apart. If their answers arrive 5 s apart and a read takes at most 2.1 s, they
-   * are.
+   * If reading the Aerospike nodes takes longer than this limit, the operator removes no pod. After
+   * a node has left, the other nodes report the old cluster for up to 2.9 s (Aerospike 8.1.2). Two
+   * readings must therefore be at least 2.9 s apart. This gap is guaranteed if the answers arrive 5
+   * s apart and a read takes at most 2.1 s.
    */
   private static final Duration MAX_READ_TIME = ReconcileTimeouts.NODE_REQUEST.plusMillis(100);
 
   /**
-   * The longest read of the nodes after which a refill may be abandoned. After a slower read, the
-   * outdated uptime could make a running node look restarted.
+   * If reading the Aerospike nodes takes longer than this limit, the operator abandons no refill.
+   * After a slower read, the outdated uptime could make a running node look restarted.
    */
   private static final Duration MAX_UPTIME_AGE = Duration.ofSeconds(4);
 
@@ -124,15 +125,18 @@ public record StaleCacheGuard(
             .isPresent();
   }
 
-  /** An outdated status could hide a pending disruption or a lost node. */
+  /**
+   * Returns whether the cached status may be outdated and must be confirmed. An outdated status
+   * could hide a pending disruption or a lost node.
+   */
   boolean requiresStatusConfirmation(ObservedCluster cluster) {
     return statusUncertain || hasRegressed(cluster);
   }
 
   /**
    * Returns whether the cache shows an older version of the cluster than it did before. That
-   * happens when it is reloaded from a lagging API server. The operator cannot simply wait for it
-   * to catch up, because after a restore of etcd the versions stay lower permanently.
+   * happens when the cache is reloaded from a lagging API server. The operator cannot simply wait
+   * for the cache to catch up, because after a restore of etcd the versions stay lower permanently.
    */
   private boolean hasRegressed(ObservedCluster cluster) {
     return !cluster.resource().version().isAtLeast(newest);

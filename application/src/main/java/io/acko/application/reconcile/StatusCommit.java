@@ -28,7 +28,7 @@ import java.util.Optional;
  * <ul>
  *   <li>the backoff of the status write,
  *   <li>the result of a trial of the circuit breaker, and
- *   <li>the force annotations (called tokens here) that have had their retry.
+ *   <li>the force annotations (called tokens here) that have already caused a retry.
  * </ul>
  */
 final class StatusCommit {
@@ -53,7 +53,10 @@ final class StatusCommit {
     this.backingOff = memory.resource();
   }
 
-  /** Adds what earlier reconciles could not store, and forgets what no longer applies. */
+  /**
+   * Returns the cached cluster with the results that earlier reconciles could not store. Remembered
+   * results that no longer apply are dropped.
+   */
   ObservedCluster withMemory(ObservedCluster cached) {
     usedTokens.removeIf(
         token -> !token.value().equals(cached.resource().annotations().get(token.annotation())));
@@ -67,7 +70,10 @@ final class StatusCommit {
     return cached.withResource(unsavedTrial.map(trial -> trial.applyTo(stored)).orElse(stored));
   }
 
-  /** The resource version cannot show this, because a throttled write may have been applied. */
+  /**
+   * Returns whether the user has edited the resource. Resource versions are not compared, because
+   * the operator's own write may have changed the version even though the write was throttled.
+   */
   private static boolean wasEdited(ClusterResource before, ClusterResource current) {
     return !current.uid().equals(before.uid())
         || current.generation() != before.generation()
@@ -122,7 +128,10 @@ final class StatusCommit {
         : Requeue.at(requests.now().plus(ReconcileTimeouts.ANNOTATION_RETRY));
   }
 
-  /** Remembers a token that cannot be removed, or it would force a retry in every reconcile. */
+  /**
+   * Removes a token from the resource. If the removal fails, the token stays marked as used.
+   * Otherwise the token would force a retry in every reconcile.
+   */
   private void removeToken(ClusterResource resource, ForceRetryAnnotation token) {
     MetadataPatch removal = new MetadataPatch.RemoveAnnotation(token.annotation(), token.value());
     StepOutcome outcome = requests.runStep(resource, WriteStep.PatchMetadata.of(resource, removal));

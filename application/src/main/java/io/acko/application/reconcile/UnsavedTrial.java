@@ -19,7 +19,10 @@ import java.util.Optional;
  */
 record UnsavedTrial(long generation, CircuitBreaker stored, CircuitBreaker result) {
 
-  /** Returns the trial, if the stored breaker is not closed and the reconcile has changed it. */
+  /**
+   * Returns the trial, if the stored breaker is not closed and the reconcile has changed the
+   * breaker.
+   */
   static Optional<UnsavedTrial> of(long generation, CircuitBreaker stored, CircuitBreaker result) {
     return stored.state() instanceof BreakerClosedState || stored.equals(result)
         ? Optional.empty()

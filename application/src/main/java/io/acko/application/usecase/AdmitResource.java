@@ -55,9 +55,9 @@ public final class AdmitResource {
    * Validates an update of the scale subresource.
    *
    * <p>The webhook does not authenticate its callers, and the findings quote the stored spec. A
-   * caller must therefore show with the UID that it knows the cluster. A wrong UID, a missing
-   * cluster and an unreadable one all get the same denial, which does not reveal whether the
-   * cluster exists.
+   * caller must therefore send the cluster's UID to prove that it knows the cluster. A wrong UID, a
+   * missing cluster and an unreadable one all get the same denial, which does not reveal whether
+   * the cluster exists.
    */
   public AdmissionResult scale(ClusterKey key, Uid uid, int size) {
     return clusters

@@ -39,7 +39,7 @@ public final class EditCluster {
     return new EditResult.Rejected("was modified concurrently", "try again");
   }
 
-  /** Returns empty after a conflict. */
+  /** Tries the edit once. Returns empty after a conflict. */
   private Optional<EditResult> attempt(ClusterKey key, SpecEdit edit) {
     return switch (reader.stored(key)) {
       case ReadResult.Unknown<JsonObject>(String why) ->

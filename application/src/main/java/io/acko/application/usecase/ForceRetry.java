@@ -21,8 +21,8 @@ public final class ForceRetry {
 
   /**
    * Requests a retry. The annotation's value is the current time, so that each request differs.
-   * When the operator removes the annotation of an earlier request, it therefore cannot remove this
-   * one.
+   * When the operator removes the annotation of an earlier request, it therefore cannot remove the
+   * new request by mistake.
    */
   public StepOutcome force(ClusterKey key, Instant now) {
     return requester.annotate(

@@ -93,8 +93,9 @@ public final class ReconcileBackup {
   }
 
   /**
-   * Returns the resources that a change of this one can affect; none before the cache is filled. A
-   * schedule reports on its backups, and a new backup or restore can end the retries of another.
+   * Returns the other resources that the changed resource can affect. The list is empty until the
+   * cache is filled. A schedule reports on its backups, and a new backup or restore can end the
+   * retries of another backup or restore.
    */
   public List<BackupKey> affectedBy(BackupResource changed) {
     return resources.list(changed.cluster().namespace()).known().orElse(List.of()).stream()

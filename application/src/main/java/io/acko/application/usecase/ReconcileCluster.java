@@ -170,7 +170,11 @@ public final class ReconcileCluster {
     return new StepOutcome.Unchanged();
   }
 
-  /** Only a rejected set-config is a problem. Clearing an unknown seed is rejected harmlessly. */
+  /**
+   * Describes why a command has failed on a pod; empty if there is no problem. A rejection counts
+   * only for set-config. The server also rejects a command to clear a seed address that it does not
+   * know, but that rejection is harmless.
+   */
   private static Optional<String> problem(
       AdminCommand sent, String pod, AdminCommandOutcome outcome) {
     return switch (outcome) {

@@ -58,7 +58,7 @@ public record RestartEdit(String id, List<String> pods, boolean refill) implemen
         stored.map("spec").with(OPERATIONS, JsonArray.of(operation())), message(stored));
   }
 
-  /** Returns why the operator would not refill the pods, as far as the resource shows it. */
+  /** Returns why the operator would not refill the pods. Only the stored resource is checked. */
   private Optional<EditResult.Rejected> refusal(JsonObject stored) {
     JsonObject template = stored.map("status").map("templateSnapshot").map("spec");
     ObjectNames names = new ObjectNames(new ClusterKey("any", "any"));
@@ -99,7 +99,7 @@ public record RestartEdit(String id, List<String> pods, boolean refill) implemen
     return !pods.isEmpty() && podsWith(stored, PodProblem::mayDependOnData).containsAll(pods);
   }
 
-  /** Returns the pods of the request for which the status has such a problem. */
+  /** Returns the requested pods for which the status lists a problem with a selected reason. */
   private List<String> podsWith(JsonObject stored, Predicate<Reason> selected) {
     return stored.map("status").list("problems").maps().stream()
         .filter(problem -> problem.text("reason").flatMap(Reason::of).filter(selected).isPresent())
@@ -109,7 +109,7 @@ public record RestartEdit(String id, List<String> pods, boolean refill) implemen
         .toList();
   }
 
-  /** Returns a note for the user about failing pods, which the operator may not refill. */
+  /** Returns a note for the user about failing pods, which the operator might not refill. */
   private String reservations(JsonObject stored) {
     List<String> failing = podsWith(stored, PodProblem::mayDependOnData);
     List<String> unready =

@@ -10,7 +10,10 @@ import java.util.Optional;
  */
 @Provisional
 public record AerospikeEndpoint(String pod, String host, int port, Optional<Integer> adminPort) {
-  /** Why a node is unknown if it accepts a connection and closes it, as at {@code proto-fd-max}. */
+  /**
+   * The reason of an unknown reading if the server accepts a connection and then closes it. A
+   * server does so, for example, when it has reached {@code proto-fd-max}.
+   */
   public static final String CONNECTION_CLOSED =
       "the server closed the connection without a response";
 

@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The state that one Aerospike node reports. Each value is either known or has a reason why not.
+ * The state that one Aerospike node reports. Each value is either known, or states why it is
+ * unknown.
  *
  * @param nodeId upper-case hex
  * @param build the server version, such as {@code 8.1.2.0}
@@ -43,8 +44,9 @@ public record AerospikeNodeInfo(
   }
 
   /**
-   * Returns the request to speed up or hold (pause) migrations that is set on this server. Once the
-   * pod's migration agent has confirmed a hold, the result is empty; see {@link #holdsMigrations}.
+   * Returns the migration request that is set on this server. Such a request speeds up or holds
+   * (pauses) migrations. Once the pod's migration agent has confirmed a hold, the result is empty;
+   * see {@link #holdsMigrations}.
    */
   public Optional<MigrationRequest> migrationRequest() {
     return MigrationRequest.in(service.config());
@@ -55,7 +57,7 @@ public record AerospikeNodeInfo(
     return MigrationRequest.isHeld(service.config()) && migrations.arePending();
   }
 
-  /** Returns whether one of its namespaces is known to be full. */
+  /** Returns whether any namespace on this node is known to be full. */
   public boolean isFull() {
     return namespaces()
         .map(all -> all.values().stream().anyMatch(ObservedNamespace::isFull))

@@ -36,8 +36,8 @@ public sealed interface BackupResource {
   }
 
   /**
-   * Returns whether this resource was refused because it is a copy of one that may already have
-   * run. Such a copy has the phase Failed, although none of its Jobs has failed.
+   * Returns whether this resource was refused because it is a copy of another resource that may
+   * already have run. Such a copy has the phase Failed, although none of its Jobs has failed.
    */
   default boolean isCopy() {
     return attempts()
@@ -47,7 +47,10 @@ public sealed interface BackupResource {
         .isPresent();
   }
 
-  /** Returns whether the last attempt of a backup or restore has failed, and none is running. */
+  /**
+   * Returns whether the last attempt of a backup or restore has failed, and no new attempt is
+   * running.
+   */
   default boolean isWaitingToRetry() {
     boolean pending =
         switch (this) {

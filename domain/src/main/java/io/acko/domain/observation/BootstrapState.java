@@ -19,7 +19,10 @@ import java.util.stream.Stream;
  */
 public record BootstrapState(Stage stage, String reason, String message) {
 
-  /** Cluster annotation that ends the bootstrap. Its value is the UID, so a copy has no effect. */
+  /**
+   * Cluster annotation that ends the bootstrap. Its value must be the cluster's UID, so the
+   * annotation has no effect on a copy of the cluster.
+   */
   public static final String SKIP = PersistedKey.SKIP_BOOTSTRAP.key();
 
   private static final BootstrapState EXISTING =
@@ -63,7 +66,8 @@ public record BootstrapState(Stage stage, String reason, String message) {
   }
 
   /**
-   * Returns whether a restore is the cluster's bootstrap, and the user has skipped or removed it.
+   * Returns whether a restore is the cluster's bootstrap, and the user has skipped or removed the
+   * bootstrap.
    */
   public static boolean isCancelled(ClusterResource cluster, BackupResource.Restore restore) {
     String owner = restore.metadata().labels().get(ObjectNames.CLUSTER_UID_LABEL);
@@ -77,8 +81,8 @@ public record BootstrapState(Stage stage, String reason, String message) {
   }
 
   /**
-   * Returns whether the bootstrap may be unfinished. It judges only by the resource and its stored
-   * status.
+   * Returns whether the bootstrap may be unfinished. This method reads only the resource and its
+   * stored status.
    */
   public static boolean isUnfinished(ClusterResource cluster) {
     return cluster
@@ -90,7 +94,10 @@ public record BootstrapState(Stage stage, String reason, String message) {
             () -> cluster.spec().bootstrap().isPresent() && !ranWithoutBootstrap(cluster.status()));
   }
 
-  /** Returns the AerospikeRestore that this cluster, and not a former one, has created. */
+  /**
+   * Returns the AerospikeRestore that this cluster has created. A restore of an earlier cluster
+   * with the same name is ignored.
+   */
   public static Optional<BackupResource.Restore> restore(ObservedCluster observed) {
     String uid = observed.resource().uid().text();
     return restoreWithItsName(observed)

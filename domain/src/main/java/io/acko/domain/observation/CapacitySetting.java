@@ -48,7 +48,7 @@ public enum CapacitySetting {
         .findFirst();
   }
 
-  /** Returns the value of a server whose configuration omits it. */
+  /** Returns the value that a server uses if its configuration omits this parameter. */
   public long defaultValue() {
     return defaultValue;
   }

@@ -122,7 +122,7 @@ public record ClusterResource(
 
   /**
    * Returns the settings of a rack. A rack that the user has removed from the spec keeps its last
-   * applied settings, or gets the defaults if none are recorded.
+   * applied settings, or gets the defaults if no settings are recorded.
    */
   public Rack rack(int id) {
     return spec.rack(id)
@@ -141,7 +141,10 @@ public record ClusterResource(
         .map(applied -> applied.equals(spec.document()) ? spec : ClusterSpec.read(applied));
   }
 
-  /** Returns the spec and the last applied one. During a change, pods run with either. */
+  /**
+   * Returns the desired spec and the last applied spec. During a change, a pod may run with either
+   * spec.
+   */
   public Stream<ClusterSpec> desiredAndAppliedSpecs() {
     return Stream.concat(Stream.of(spec), appliedSpec().stream());
   }

@@ -29,8 +29,9 @@ public final class ConfigHash {
   }
 
   /**
-   * Returns the hash that the init container would report for a ConfigMap: the configuration hash,
-   * the file's digest if it was edited manually, or the empty string if the key is missing.
+   * Returns the hash that the init container would report for a ConfigMap. Normally this is the
+   * configuration hash. If the file was edited manually, the result is the file's digest. If the
+   * ConfigMap lacks {@link #KEY}, the result is the empty string.
    */
   public static String in(JsonObject data) {
     String digest = JsonDigest.of(data.text(PersistedKey.AEROSPIKE_CONF.key()).orElse(""));
@@ -40,10 +41,10 @@ public final class ConfigHash {
   }
 
   /**
-   * Returns the hash of a pod. If its template and file differ, the result combines both and
-   * matches no spec.
+   * Returns the hash of a pod. If the pod template and the copied file have different hashes, the
+   * result combines both hashes and matches no spec.
    *
-   * @param copied the hash that the init container reported; empty if it reported none
+   * @param copied the hash that the init container reported; empty if it reported no hash
    */
   public static String of(String madeFor, String copied) {
     return copied.isEmpty() || copied.equals(madeFor) ? madeFor : madeFor + AND + copied;

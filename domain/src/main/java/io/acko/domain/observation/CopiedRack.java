@@ -11,10 +11,10 @@ import java.util.stream.Stream;
  * A rack whose ConfigMap was copied from another Kubernetes namespace, for example by Velero.
  *
  * <p>The ConfigMap still refers to the original cluster, so the rack's pods wait in their first
- * init container. Pods that were copied too still have the annotations with which the operator
- * instructed the original pods. The operator first clears those annotations, and then rewrites the
- * ConfigMap. It gives the pods no new instruction in between, so every instruction that it finds is
- * a copied one.
+ * init container. If the pods were also copied, they still have the annotations with which the
+ * operator instructed the original pods. The operator first clears those annotations, and then
+ * rewrites the ConfigMap. Between these two steps, the operator gives the pods no new instruction.
+ * Any instruction on a waiting pod must therefore come from the original cluster.
  *
  * @param origin the Kubernetes namespace that the ConfigMap was written for
  */
@@ -45,7 +45,8 @@ public record CopiedRack(ObservedCluster observed, int id, String origin) {
   }
 
   /**
-   * Returns whether a waiting pod of the rack has a copied instruction, or an unobserved one may.
+   * Returns whether a waiting pod of the rack has a copied instruction. Also returns true if the
+   * rack may have a pod that the operator has not observed.
    */
   public boolean mayHaveCopiedInstructions() {
     return unobservedPods()

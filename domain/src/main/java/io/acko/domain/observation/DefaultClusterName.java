@@ -14,10 +14,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Selects the Aerospike {@code cluster-name} of a cluster whose spec sets none (ADR 0072).
+ * Selects the Aerospike {@code cluster-name} of a cluster whose spec does not set this parameter
+ * (ADR 0072).
  *
- * <p>Two Aerospike clusters with the same name can merge when one reuses a pod IP of the other. A
- * new cluster therefore gets the unique name {@code NAME.NAMESPACE}. An annotation on its
+ * <p>Two Aerospike clusters with the same name can merge when one cluster reuses a pod IP of the
+ * other. A new cluster therefore gets the unique name {@code NAME.NAMESPACE}. An annotation on its
  * StatefulSets, ConfigMaps and PVCs records this choice.
  *
  * <p>If the objects of an existing cluster lack the annotation, the cluster keeps the Go operator's
@@ -27,12 +28,15 @@ public final class DefaultClusterName {
   /** The annotation on the objects of a cluster that uses the unique name. */
   public static final String ANNOTATION = PersistedKey.UNIQUE_CLUSTER_NAME.key();
 
-  /** The server's limit. */
+  /** The longest cluster name that the server accepts. */
   private static final int MAX_LENGTH = 63;
 
   private DefaultClusterName() {}
 
-  /** Returns the name for a new cluster. Neither part can contain a dot, so it is unambiguous. */
+  /**
+   * Returns the name for a new cluster. The name is unambiguous, because neither the resource name
+   * nor the Kubernetes namespace can contain a dot.
+   */
   public static String unique(ClusterKey key) {
     String name = key.name() + "." + key.namespace();
     if (name.length() <= MAX_LENGTH) {
@@ -42,7 +46,7 @@ public final class DefaultClusterName {
     return name.substring(0, MAX_LENGTH - suffix.length()) + suffix;
   }
 
-  /** Returns the default of an observed cluster. */
+  /** Returns the default cluster name of an observed cluster. */
   public static String of(ObservedCluster observed) {
     ClusterKey key = observed.resource().key();
     return isUnique(observed, key) ? unique(key) : key.name();
@@ -71,9 +75,10 @@ public final class DefaultClusterName {
   }
 
   /**
-   * Returns the default name for the admission of an update, which sees only the AerospikeCluster
-   * and not its objects. If no Aerospike node has reported its name yet, the spec may set either of
-   * the two defaults explicitly. The reconcile checks later whether that is a rename.
+   * Returns the default name for the admission of an update. Admission sees only the
+   * AerospikeCluster and not its objects. If no Aerospike node has reported its name yet, the spec
+   * may set either of the two defaults explicitly. The reconcile checks later whether the explicit
+   * name would rename the cluster.
    */
   public static String ofUpdate(ClusterKey key, JsonObject before, JsonObject after) {
     Stream<String> reported =

@@ -11,8 +11,8 @@ import java.util.Optional;
  * identifier that the Aerospike nodes agree on, and that changes whenever a node joins or leaves.
  *
  * <p>Before the operator disrupts a pod, the key must have stayed the same for some time, the
- * stability window. This record lets that time start while migrations are still running, instead of
- * after them (ADR 0018).
+ * stability window. This record lets the window start while migrations are still running, instead
+ * of after them (ADR 0018).
  *
  * <p>The record is kept only in memory, because storing it would cost a status write for each new
  * key. A restarted operator counts from its own first observation.
@@ -25,7 +25,8 @@ public record FirstKeyReading(String clusterKey, List<Uid> pods, Instant at) {
   }
 
   /**
-   * Returns the previous reading if the observation repeats it, and otherwise a new one or none.
+   * Returns the previous reading if the cluster key and the pods are unchanged, and otherwise a new
+   * reading. The result is empty unless all pods are healthy members with the same key.
    */
   public static Optional<FirstKeyReading> after(
       Optional<FirstKeyReading> previous, ObservedCluster observed, Instant now) {

@@ -18,11 +18,12 @@ import java.util.stream.Stream;
  * Decides which labels of {@code spec.podSpec.metadata} the preflight pod and the pod of a Job get.
  *
  * <p>An admission policy may require these labels on every pod. But a label is left out if it would
- * make the pod pass for a database pod:
+ * make Kubernetes treat the pod as a database pod, in one of these ways:
  *
  * <ul>
  *   <li>A Service would route clients to the pod.
- *   <li>A PDB would count the pod as healthy, or allow no eviction because a Job has no scale.
+ *   <li>A PDB would count the pod as healthy. For the pod of a Job, the PDB could also block all
+ *       pod evictions, because a Job has no scale subresource.
  *   <li>An anti-affinity or a spread constraint of the database pods would count the pod.
  * </ul>
  *
@@ -35,7 +36,7 @@ public final class InheritedLabels {
 
   private InheritedLabels() {}
 
-  /** Adds the Services and PDBs, unless the spec has no label to pass on. */
+  /** Extends the query to read the selectors of Services and PDBs, if the spec has pod labels. */
   public static UnwatchedResourceQuery addTo(UnwatchedResourceQuery query, ClusterSpec spec) {
     UnwatchedResourceQuery extended = query;
     if (!spec.pod().metadata().labels().isEmpty()) {

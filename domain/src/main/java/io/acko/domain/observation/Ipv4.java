@@ -8,7 +8,10 @@ public final class Ipv4 {
 
   private Ipv4() {}
 
-  /** Returns the first address that is not IPv6, or else the first one. */
+  /**
+   * Returns the first address that is not IPv6. If all addresses are IPv6, returns the first
+   * address.
+   */
   public static Optional<String> preferred(List<String> addresses) {
     return addresses.stream()
         .filter(address -> !address.contains(":"))

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * @param external its ExternalIP, if it has one
  * @param configured addresses that an administrator has set, by annotation name
  * @param zone empty if the node has no zone label
- * @param controlPlane whether a taint reserves it for the control plane
+ * @param controlPlane whether a taint reserves the node for the control plane
  */
 public record KubernetesNodeAddresses(
     String host,
@@ -62,7 +62,7 @@ public record KubernetesNodeAddresses(
         "Kubernetes node " + host + " has no annotation " + annotation);
   }
 
-  /** Returns the ExternalIP, or the annotated address if there is none. */
+  /** Returns the ExternalIP, or the annotated address if the node has no ExternalIP. */
   public Reading<String> external(AccessAddressType accessType) {
     return Reading.of(
         external.or(configured(accessType)::known),

@@ -24,11 +24,11 @@ public record KubernetesNodeHealth(
     NOT_READY,
     /** The kubelet does not report. Its containers may still run. */
     UNREACHABLE,
-    /** The Node object does not exist. That does not stop the machine. */
+    /** The Node object does not exist. The machine may still be running. */
     DELETED
   }
 
-  /** Reads a Node object. One that has never reported is not ready. */
+  /** Reads a Node object. A node whose kubelet has never reported counts as not ready. */
   public static KubernetesNodeHealth read(JsonObject node) {
     JsonObject ready =
         node.objects("status", "conditions")

@@ -30,7 +30,7 @@ import java.util.function.Consumer;
  * @param evictedPods the database pods that the watch has seen being evicted; they may no longer
  *     exist
  * @param successors whether the replacements of running pods could start; present only in a
- *     reconcile that is about to restart them
+ *     reconcile that is about to restart those pods
  */
 public record KubernetesState(
     SortedMap<ObjectRef, ObservedObject> objects,

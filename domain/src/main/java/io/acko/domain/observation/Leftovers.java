@@ -15,8 +15,8 @@ public final class Leftovers {
   private Leftovers() {}
 
   /**
-   * Returns what to wait for if an object that the cluster does not own is going away: it is
-   * terminating, or its owner is a deleted cluster of the same name.
+   * Returns a wait message for an object that the cluster does not own. There is a message in two
+   * cases: the object is terminating, or its owner is a deleted cluster of the same name.
    */
   public static Optional<String> waitFor(
       ClusterResource cluster, ObjectRef ref, JsonObject object) {

@@ -37,8 +37,8 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
   private static final Duration MAX_HISTOGRAM_AGE = Duration.ofHours(1);
 
   /**
-   * The statistics that count deleted records. If an operation deletes a record, also in a
-   * background query, the server counts it in {@code deleted_last_bin}.
+   * The statistics that count deleted records. If an operation deletes a record, even as part of a
+   * background query, the server counts the record in {@code deleted_last_bin}.
    */
   private static final List<String> DELETES =
       List.of(
@@ -57,7 +57,7 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
     return parsed(response -> response.bool(key));
   }
 
-  /** Reads a list of node IDs, which is the text {@code null} if it is empty. */
+  /** Reads a list of node IDs. The server reports an empty list as the text {@code null}. */
   Reading<String> ids(String key) {
     return parsed(
         response ->

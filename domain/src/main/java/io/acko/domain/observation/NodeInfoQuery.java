@@ -29,9 +29,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The two info requests that observe one Aerospike node. The second queries the namespaces that the
- * first returned. A missing or malformed value is unknown, affects no other value, and is never
- * replaced by a default.
+ * The two info requests that observe one Aerospike node. The second request queries the namespaces
+ * that the first request returned. A missing or malformed value is unknown, affects no other value,
+ * and is never replaced by a default.
  *
  * @param size the expected cluster size
  */
@@ -42,8 +42,8 @@ public record NodeInfoQuery(int size) {
       InfoCommands.getConfig(new GetConfigContext.Network());
 
   /**
-   * The most sets per namespace whose configuration is kept, which limits the operator's memory
-   * use. The server first lists the sets that its configuration file names.
+   * The operator keeps the configuration of at most this many sets per namespace, to limit its
+   * memory use. The sets from the configuration file come first in the server's response.
    */
   private static final int MAX_SET_CONFIGS = 32;
 

@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * A pod that depends on a Kubernetes node that is not Ready: it is scheduled on that node, or it is
  * Pending because only that node can access one of its volumes.
  *
- * @param pvcs the PVCs that keep the pod Pending; empty if it is scheduled
+ * @param pvcs the PVCs that keep the pod Pending; empty if the pod is scheduled
  */
 public record NodeOutage(ObservedPod pod, KubernetesNodeHealth node, List<String> pvcs) {
   public NodeOutage {
@@ -70,9 +70,9 @@ public record NodeOutage(ObservedPod pod, KubernetesNodeHealth node, List<String
   }
 
   /**
-   * Returns whether every record of these pods has a replica on a node that has run without
-   * interruption since the cluster was last stable. That does not depend on migrations, which only
-   * add further replicas.
+   * Returns whether every record of these pods has a replica on another Aerospike node. A node
+   * counts only if it has run without interruption since the cluster was last stable. The result
+   * does not depend on migrations, which only add further replicas.
    */
   public static boolean othersHoldRecordsOf(ObservedCluster observed, List<String> pods) {
     DisruptionState history = observed.storedState().disruption();

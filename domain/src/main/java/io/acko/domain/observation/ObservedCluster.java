@@ -130,16 +130,17 @@ public record ObservedCluster(
   }
 
   /**
-   * Returns the endpoints of the started servers, because a server can serve requests long before
-   * it is ready.
+   * Returns the endpoints of the started servers, including servers that are not ready. A server
+   * can serve requests long before it is ready.
    */
   public List<AerospikeEndpoint> startedServers() {
     return pods().stream().flatMap(pod -> pod.node().stream()).toList();
   }
 
   /**
-   * Returns the endpoints to query: the started servers and, if the operator may replace lost pods,
-   * those on lost Kubernetes nodes, which may still respond.
+   * Returns the endpoints to query. The started servers are always included. If the operator is
+   * allowed to replace lost pods, the servers on lost Kubernetes nodes are included too, because
+   * they may still respond.
    */
   public List<AerospikeEndpoint> queriedServers() {
     if (resource.replaceLostPodsAfter().isEmpty()) {
@@ -160,14 +161,17 @@ public record ObservedCluster(
     return with(kubernetes.withPreflight(new ObservedPreflight(pods, preflight().rejections())));
   }
 
-  /** Records that the API server would refuse these preflight pods too, by the name of the pod. */
+  /** Adds preflight pods that the API server would refuse. The map's keys are pod names. */
   public ObservedCluster withPreflightRejections(Map<String, Failure> more) {
     Map<String, Failure> all = new TreeMap<>(preflight().rejections());
     all.putAll(more);
     return with(kubernetes.withPreflight(new ObservedPreflight(preflight().pods(), all)));
   }
 
-  /** Adds those of the backups, restores and schedules that name this cluster. */
+  /**
+   * Adds the backups, restores and schedules that refer to this cluster, and ignores the other
+   * candidates.
+   */
   public ObservedCluster withBackups(List<BackupResource> candidates) {
     List<BackupResource> own =
         candidates.stream().filter(one -> one.cluster().equals(resource.key())).toList();
@@ -178,7 +182,10 @@ public record ObservedCluster(
     return new ObservedCluster(other, kubernetes, aerospike);
   }
 
-  /** Returns a copy with the last valid spec, or this observation if none is recorded. */
+  /**
+   * Returns a copy with the last valid spec, or this observation if the status records no valid
+   * spec.
+   */
   public ObservedCluster withLastValidSpec() {
     return status().lastValidSpec().map(resource::withSpec).map(this::withResource).orElse(this);
   }
@@ -237,7 +244,8 @@ public record ObservedCluster(
   }
 
   /**
-   * Adds since when the nodes have reported their cluster key. Call it after {@link #withNodes}.
+   * Adds the time since which the nodes have reported their cluster key. Call this method after
+   * {@link #withNodes}.
    */
   public ObservedCluster withFirstKeyReading(Optional<FirstKeyReading> reading) {
     return new ObservedCluster(
@@ -297,7 +305,9 @@ public record ObservedCluster(
     return volumes;
   }
 
-  /** Returns the kind of the requested network policy, if the API server does not serve it. */
+  /**
+   * Returns the kind of the requested network policy, if the API server does not serve that kind.
+   */
   public Optional<ObjectKind> unservedNetworkPolicy() {
     return spec().networking().policyKind().filter(kubernetes.unserved()::contains);
   }

@@ -15,7 +15,10 @@ import java.util.stream.Stream;
 public record ObservedEvent(
     boolean warning, String reason, String message, ResourceVersion version) {
 
-  /** Parts that differ at each attempt and would cause a status write each time. */
+  /**
+   * Matches the parts of a message that differ at each attempt. These parts are removed, because
+   * each difference would cause a status write.
+   */
   private static final Pattern VARYING =
       Pattern.compile("^\\(combined from similar events\\): | ?\"?\\b[0-9a-f]{64}\\b\"?");
 

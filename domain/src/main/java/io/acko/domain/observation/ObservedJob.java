@@ -9,8 +9,8 @@ import java.util.Optional;
  * The Job of a backup, restore or schedule, as the API server returns it.
  *
  * @param pods the pods of all of the resource's Jobs; they can outlive their Job
- * @param warning the last warning about the Job while it has no pod, or about a pod that has
- *     started no container
+ * @param warning the last Warning Event that explains a delayed start. The Event concerns either a
+ *     Job that has no pod, or a pod that has started no container
  */
 @Provisional
 public record ObservedJob(

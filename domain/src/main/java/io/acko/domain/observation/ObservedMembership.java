@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  *     cluster
  * @param integrity false while members are known to be missing
  * @param member false for a node without a cluster
- * @param duplicateIds {@code cluster_duplicate_nodes}: IDs used by several nodes, none of which can
- *     join a cluster
+ * @param duplicateIds {@code cluster_duplicate_nodes}: the IDs that several nodes use. A node with
+ *     such an ID cannot join a cluster
  * @param stability the {@code cluster-stable} response for the number of queried nodes
  */
 public record ObservedMembership(
@@ -33,7 +33,7 @@ public record ObservedMembership(
   /** The value of {@code cluster_duplicate_nodes} if there are no duplicates. */
   public static final String NO_DUPLICATES = "null";
 
-  /** Returns why the size, key, integrity or membership is unknown, if one of them is. */
+  /** Returns why the size, key, integrity or membership is unknown; empty if all four are known. */
   public Optional<String> unknown() {
     return Stream.of(size, key, integrity, member)
         .flatMap(reading -> reading.unknownReason().stream())

@@ -48,8 +48,8 @@ public record ObservedNamespace(
   }
 
   /**
-   * Returns whether the node stores records but has no cluster. It then reports no master records,
-   * which must not be taken for an empty namespace.
+   * Returns whether the node stores records but has no cluster. Such a node reports no master
+   * records, although the namespace is not empty.
    */
   public boolean hasRecordsWithoutCluster() {
     return replicationFactor.is(0) && !objects.is(0L);

@@ -6,8 +6,8 @@ import java.math.BigInteger;
 /**
  * One node's counts over the 4096 partitions of a namespace (server 8.1.2).
  *
- * @param unavailable 4096 on a node that has long been without a cluster; otherwise 0, even after
- *     data loss
+ * @param unavailable the number of unavailable partitions: 4096 on a node that has long been
+ *     without a cluster; otherwise 0, even after data loss
  * @param dead always 0 on Community Edition
  * @param fresh the partitions that had no replica at the last rebalance. When a cluster first
  *     forms, these are all partitions. Later, a value above 0 means data loss, but 0 does not prove

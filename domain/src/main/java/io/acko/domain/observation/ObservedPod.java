@@ -17,9 +17,10 @@ import java.util.Set;
  * A pod of the cluster, as last read from the API server.
  *
  * @param rack the value of the label {@code acko.io/rack}
- * @param forceDeleted whether it is terminating without a grace period, so that only a finalizer
- *     keeps it
- * @param volumes the progress of volume initialization; absent if the pod starts without it
+ * @param forceDeleted whether the pod is terminating without a grace period, so that only a
+ *     finalizer keeps the Pod object
+ * @param volumes the progress of volume initialization; absent if the pod starts without volume
+ *     initialization
  * @param refill the state of the init container that empties the storage, so that the other
  *     replicas refill it; absent if the pod has no such container
  * @param migrationHold how long migrations may be paused while a pod is away, from the annotation
@@ -42,7 +43,10 @@ public record ObservedPod(
     Optional<Instant> creationTime,
     Map<String, String> labels) {
 
-  /** Stands for the run of a dynamic change that a restart of the container does not undo. */
+  /**
+   * A special value of {@code dynamicConfigRunId}. It marks a dynamic configuration change that
+   * stays in effect when the container restarts.
+   */
   public static final String EVERY_RUN = "every";
 
   public ObservedPod {
@@ -99,7 +103,8 @@ public record ObservedPod(
    * @param servicePort the server container's port named {@code service}
    * @param adminPort its port named {@link ObjectNames#ADMIN_PORT}
    * @param needsAdvertisedAddresses whether the server needs access addresses from the operator
-   * @param advertisedAddresses those that the init container used, or else those in the annotation
+   * @param advertisedAddresses the access addresses that the init container used. If the container
+   *     has reported no addresses, the value comes from the pod's annotation
    */
   public record Network(
       Optional<String> nodeName,
@@ -181,7 +186,10 @@ public record ObservedPod(
         : String.valueOf(limit.toSeconds());
   }
 
-  /** Returns whether the pod restores temporary migration settings by itself. Older ones do not. */
+  /**
+   * Returns whether the pod restores temporary migration settings by itself. Pods with an older
+   * template cannot do so.
+   */
   public boolean hasMigrationAgent() {
     return revision.serverMounts().stream()
         .anyMatch(mount -> mount.volume().equals(ObjectNames.MIGRATION_HOLD_VOLUME));
@@ -197,7 +205,7 @@ public record ObservedPod(
     return containers.server();
   }
 
-  /** Returns why a container is waiting or has terminated, if one is. */
+  /** Returns why a container is waiting or has terminated; empty if there is no such problem. */
   public Optional<String> problem() {
     return containers.problem().map(PodProblem::text);
   }
@@ -231,7 +239,7 @@ public record ObservedPod(
         .isPresent();
   }
 
-  /** Returns whether the problem of the pod is that of one of its containers. */
+  /** Returns whether the pod has a problem that concerns one container instead of the whole pod. */
   public boolean hasFailedContainer() {
     return containers.problem().filter(problem -> !problem.container().isEmpty()).isPresent();
   }
@@ -325,8 +333,8 @@ public record ObservedPod(
   }
 
   /**
-   * Returns whether the server container restarted after a dynamic configuration change. It then
-   * runs with the configuration file that the pod was created with.
+   * Returns whether the server container restarted after a dynamic configuration change. The server
+   * then runs with the configuration file that the pod was created with.
    */
   public boolean hasLostSettings() {
     return containers.dynamicConfigRunId().filter(run -> !run.equals(EVERY_RUN)).isPresent()

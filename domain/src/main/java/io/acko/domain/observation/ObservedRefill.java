@@ -8,17 +8,22 @@ import java.util.Optional;
  * <p>A refill is a restart in which the pod returns with empty storage and gets its records from
  * the other replicas.
  *
- * @param command the operator's command for it; empty until one is set
- * @param report its termination message; absent until it has succeeded
+ * @param command the operator's command for the init container; empty until the operator sets a
+ *     command
+ * @param report the termination message of the init container; absent until the container has
+ *     succeeded
  */
 public record ObservedRefill(String command, Optional<String> report) {
-  /** The command that lets the server start with its stored records. It is final. */
+  /**
+   * The command that lets the server start with its stored records. Once set, this command is
+   * final.
+   */
   public static final String KEEP = "keep";
 
   /** The first word of the command that authorizes the container to empty the storage. */
   public static final String REFILL = "refill";
 
-  /** The report after the storage was emptied. Any other report says why it was kept. */
+  /** The report after the storage was emptied. Any other report says why the storage was kept. */
   public static final String EMPTIED = "emptied";
 
   public boolean isAuthorized() {

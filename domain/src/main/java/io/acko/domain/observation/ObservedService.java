@@ -9,7 +9,8 @@ import java.util.SortedMap;
 /**
  * What a node reports about the requests of its clients, and the limits that apply to them.
  *
- * @param statistics by namespace, or {@link #NODE}; an unknown one is absent
+ * @param statistics the statistics by namespace. The key {@link #NODE} has the statistics of the
+ *     whole node. A statistic with an unknown value has no entry
  */
 public record ObservedService(
     SortedMap<String, Map<ServiceStatistic, Long>> statistics, RunningConfig config) {

@@ -21,8 +21,8 @@ import java.util.TreeMap;
  * @param files the number of files
  * @param devices the number of raw devices
  * @param settings the parameters that the node reported
- * @param evictionCutoff the expiration time up to which records were last evicted; long past if
- *     none were
+ * @param evictionCutoff the expiration time up to which records were last evicted; a time in the
+ *     distant past if no records were evicted
  */
 public record ObservedStorageUsage(
     Reading<Long> totalBytes,
@@ -43,14 +43,17 @@ public record ObservedStorageUsage(
 
   /**
    * Returns whether any file, device or memory stripe has at most this many free blocks for writes.
-   * When none is left, client writes and migrations fail as soon as the current block is full, even
-   * if {@code stop_writes} is false.
+   * When no free block is left, client writes and migrations fail as soon as the current block is
+   * full, even if {@code stop_writes} is false.
    */
   public boolean hasAtMostWritableBlocks(int count) {
     return freeBlocks.stream().anyMatch(free -> free - reservedBlocks() <= count);
   }
 
-  /** Returns the percentage at which the node starts to evict records; empty if it never does. */
+  /**
+   * Returns the percentage at which the node starts to evict records; empty if this kind of record
+   * eviction is disabled.
+   */
   public Optional<Long> evictionThreshold(CapacitySetting threshold) {
     return Optional.ofNullable(settings.get(threshold))
         .filter(
@@ -78,7 +81,9 @@ public record ObservedStorageUsage(
     return "its indexes use " + indexesPercent + "% of indexes-memory-budget";
   }
 
-  /** The server keeps these blocks of each file, device or stripe for defragmentation. */
+  /**
+   * Returns how many blocks of each file, device or stripe the server reserves for defragmentation.
+   */
   private int reservedBlocks() {
     return files + devices > 0 ? 8 : 1;
   }
@@ -100,7 +105,10 @@ public record ObservedStorageUsage(
     return evictionCutoff.isAfter(NodeInfoParser.SERVER_EPOCH);
   }
 
-  /** Returns the percentage points left until stop-writes-sys-memory-pct; 100 if off or unknown. */
+  /**
+   * Returns the percentage points left until stop-writes-sys-memory-pct; 100 if the limit is
+   * disabled, or if the limit or the usage is unknown.
+   */
   public int memoryHeadroom(Reading<Integer> freePercent) {
     int limit = systemMemoryPercentLimit().known().orElse(0);
     return limit > 0 ? freePercent.known().map(free -> limit - (100 - free)).orElse(100) : 100;

@@ -24,7 +24,10 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
   /** The first line of the termination message if the server has never started in this pod. */
   public static final String NEVER_STARTED = "The server has never started in this pod.";
 
-  /** Longer than the kubelet's timeout for attaching and mounting volumes. */
+  /**
+   * How long a pod may take to mount its volumes before a problem is reported. This time is longer
+   * than the kubelet's timeout for attaching and mounting volumes.
+   */
   static final Duration MOUNT_TIMEOUT = Duration.ofMinutes(3);
 
   static final PodProblem NOT_MOUNTED =
@@ -62,7 +65,10 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
               + "|best-practices|can't connect to"
               + "|unable to open (device|file|shadow)|temporar(y failure|ily unavailable))");
 
-  /** After the cause, the scheduler appends what else it has tried in vain. */
+  /**
+   * Matches the end of a scheduler message, which lists what else the scheduler has tried without
+   * success.
+   */
   private static final Pattern SCHEDULER_ATTEMPTS =
       Pattern.compile("\\. (no new claims to deallocate|preemption:).*");
 
@@ -82,7 +88,7 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
         line(reason, "", SCHEDULER_ATTEMPTS.matcher(message).replaceFirst("")));
   }
 
-  /** The problem of a pod that has IP addresses, but none that Community Edition can use. */
+  /** The problem of a pod that has IP addresses, but no address that Community Edition can use. */
   public static Optional<PodProblem> ofAddresses(List<String> addresses) {
     return !addresses.isEmpty() && addresses.stream().allMatch(ip -> ip.contains(":"))
         ? Optional.of(
@@ -162,7 +168,7 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
         text);
   }
 
-  /** Returns whether a server with a problem of this cause may have failed on its stored data. */
+  /** Returns whether the server's stored data could be the cause of a problem with this reason. */
   public static boolean mayDependOnData(Reason cause) {
     return (StartFailures.includes(cause) && cause != Reason.OPEN_FILE_LIMIT_TOO_LOW)
         || cause == Reason.OOM_KILLED
@@ -176,7 +182,8 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
   }
 
   /**
-   * Returns the CRITICAL line and the warning before it, or else a last line that is not routine.
+   * Returns the CRITICAL line and the warning before it. If the log has no CRITICAL line, returns
+   * the abort message or the last line. A last line of level INFO, DEBUG or DETAIL is ignored.
    */
   private static String cause(String message) {
     List<String> lines =

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A PDB or a Service, reduced to the pods that it selects. The operator's caches contain only
- * objects with its own label, so this is all that it knows about those of the user.
+ * The pod selector of a PDB or a Service. The operator caches only objects that have the operator's
+ * label. For the user's own PDBs and Services, the operator knows only the name and the selector.
  *
  * @param ref the PDB or the Service
  * @param selector a Kubernetes label selector. If it has no requirement, it selects every pod
@@ -17,7 +17,8 @@ public record PodSelector(ObjectRef ref, JsonObject selector) {
 
   /**
    * Reads a PDB or a Service. The result is empty if the object has no selector, and therefore
-   * selects no pod. An empty selector selects all pods in a PDB, but none in a Service.
+   * selects no pod. A PDB with an empty selector selects all pods, but a Service with an empty
+   * selector selects no pod.
    */
   public static Optional<PodSelector> read(ObjectKind kind, JsonObject object) {
     ObjectRef ref = new ObjectRef(kind, object.text("metadata", "name").orElse(""));

@@ -10,7 +10,7 @@ import java.util.Optional;
 public final class RecordedDefaults {
   private RecordedDefaults() {}
 
-  /** Returns the recorded defaults, or the latest ones for a cluster without a past. */
+  /** Returns the recorded defaults, or the latest defaults for a new cluster. */
   public static ClusterDefaults of(ObservedCluster observed) {
     String name = DefaultClusterName.of(observed);
     // PVCs count last, because they may be left over from a former cluster.
@@ -27,7 +27,10 @@ public final class RecordedDefaults {
     return ClusterDefaults.latest(name);
   }
 
-  /** Returns the annotations that record the defaults; none for those of ACKO. */
+  /**
+   * Returns the annotations that record the defaults. The defaults of the Go operator need no
+   * annotation.
+   */
   public static JsonObject annotations(ClusterResource resource) {
     JsonObject name = DefaultClusterName.annotations(resource);
     int version = resource.defaults().version();

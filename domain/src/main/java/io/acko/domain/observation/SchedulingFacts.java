@@ -13,7 +13,7 @@ import java.util.Set;
  * @param nodes all Node objects
  * @param matching the names of the nodes that each selector matches
  * @param pods the Pod objects that have not ended, for each inspected node. An operator that is
- *     limited to some namespaces sees only those of the cluster's namespace
+ *     limited to some namespaces sees only the pods in the cluster's namespace
  * @param quotas the ResourceQuota objects of the cluster's namespace
  */
 public record SchedulingFacts(

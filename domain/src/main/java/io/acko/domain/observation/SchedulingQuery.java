@@ -18,7 +18,7 @@ public record SchedulingQuery(
   /** The most Kubernetes nodes to inspect besides the current ones. Each costs one API request. */
   private static final int MAX_OTHER_NODES = 16;
 
-  /** Returns the query that asks for everything in both. */
+  /** Returns the query that asks for everything in this query and in the other query. */
   public SchedulingQuery and(SchedulingQuery other) {
     return new SchedulingQuery(
         union(selectors, other.selectors),
@@ -31,7 +31,8 @@ public record SchedulingQuery(
   }
 
   /**
-   * Returns the nodes whose pods are listed: the current ones, and the best matching others.
+   * Returns the Kubernetes nodes whose pods must be listed. These are the current nodes, and a
+   * limited number of other nodes that match the most selectors and volumes.
    *
    * @param allowed for each selector and each volume, the nodes that it allows
    */

@@ -48,7 +48,10 @@ final class ServiceChecks {
    */
   private static final int CONNECTIONS_HYSTERESIS = 5;
 
-  /** Any busy cluster has a few collisions on a key, and clients repeat those requests. */
+  /**
+   * The fewest new "key busy" errors that are reported as a hot key. Any busy cluster has a few
+   * collisions on a key, and clients repeat those requests.
+   */
   private static final int MIN_BUSY_KEYS = 100;
 
   private static final int MAX_SETS = 4095;
@@ -66,7 +69,7 @@ final class ServiceChecks {
 
   /**
    * Whether the membership of the cluster may be changing. Requests also fail while a node joins or
-   * leaves, which says nothing about a limit.
+   * leaves, and such failures do not mean that a limit was reached.
    */
   private final boolean changesMembers;
 
@@ -186,7 +189,7 @@ final class ServiceChecks {
 
   /**
    * Checks for a lack of free storage blocks. No statistic shows the room in the blocks that the
-   * server is currently filling, so only failed writes prove that those are full too.
+   * server is currently filling, so only failed writes prove that these blocks are full too.
    */
   private void freeBlocks(ObservedStorageUsage storage) {
     // One free block does not end the fault: when defragmentation frees a single block, clients
@@ -259,7 +262,8 @@ final class ServiceChecks {
 
   /**
    * Checks whether the server refuses writes with a TTL because {@code nsup-period} is 0. The
-   * server counts these together with errors such as "key exists", so the cause has to be inferred.
+   * server counts the refused writes together with errors such as "key exists", so the cause has to
+   * be inferred.
    */
   private void ttls(ObservedNamespace state) {
     if (value(WRITE_ERRORS) == 0
@@ -340,8 +344,8 @@ final class ServiceChecks {
   }
 
   /**
-   * Reports a fault that the server shows for as long as it lasts, so that the operator need not
-   * remember it.
+   * Reports a fault that is present now. This method is for faults that stay visible on the server
+   * until they end, so the operator need not remember them.
    */
   private void add(Reason reason, String figure) {
     faults.add(new ServiceFault(reason, pod, namespace, figure, reason.action(), now));
@@ -375,7 +379,10 @@ final class ServiceChecks {
     return node.service().value(namespace, statistic).orElse(0L);
   }
 
-  /** Returns the increase since the last reading; 0 without one. A restart resets a counter. */
+  /**
+   * Returns the increase since the last reading; 0 if there is no earlier reading. A restart resets
+   * a counter.
+   */
   private long rise(ServiceStatistic counter) {
     long current = value(counter);
     long before = last.flatMap(one -> one.service().value(namespace, counter)).orElse(current);

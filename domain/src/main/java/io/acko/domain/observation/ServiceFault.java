@@ -5,11 +5,12 @@ import io.acko.domain.status.Reason;
 import java.time.Instant;
 
 /**
- * One way in which one server refuses requests or drops records, or is about to.
+ * One way in which one server refuses requests or drops records, or will soon do so.
  *
- * @param namespace {@link ObservedService#NODE} if it concerns the whole node
+ * @param namespace the Aerospike namespace, or {@link ObservedService#NODE} if the fault concerns
+ *     the whole node
  * @param figure what was measured and the limit, as a clause
- * @param lastSeen when there last was evidence of it
+ * @param lastSeen when the fault was last observed
  */
 public record ServiceFault(
     Reason reason, String pod, String namespace, String figure, String remedy, Instant lastSeen) {

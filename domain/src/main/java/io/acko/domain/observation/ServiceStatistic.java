@@ -36,7 +36,10 @@ public enum ServiceStatistic {
     this.keys = keys.isEmpty() ? List.of() : List.of(keys.split(" ", -1));
   }
 
-  /** Returns the server's keys. One that starts with a dot exists per file, device or stripe. */
+  /**
+   * Returns the server's keys. A key that starts with a dot is reported separately for each file,
+   * device or stripe.
+   */
   List<String> keys() {
     return keys;
   }

@@ -52,12 +52,14 @@ public final class StartFailures {
 
   private StartFailures() {}
 
-  /** Returns whether the reason is one of these failures. */
+  /** Returns whether the reason is a start failure that this class recognizes. */
   public static boolean includes(Reason reason) {
     return TABLE.stream().anyMatch(row -> row.reason() == reason);
   }
 
-  /** Returns the failure that the server's last log lines show, if it is one of these. */
+  /**
+   * Returns the failure that the server's last log lines show; empty if no failure is recognized.
+   */
   static Optional<Reason> in(String log) {
     return TABLE.stream()
         .filter(row -> row.line().matcher(log).find())

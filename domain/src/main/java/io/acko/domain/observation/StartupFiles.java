@@ -18,8 +18,8 @@ public final class StartupFiles {
   public static final Duration OPERATOR_TIMEOUT = Duration.ofSeconds(20);
 
   /**
-   * The Kubernetes namespace that the ConfigMap was written for. A pod in another one does not
-   * start its server; see {@link CopiedRack}.
+   * The Kubernetes namespace that the ConfigMap was written for. A pod in another Kubernetes
+   * namespace does not start its server; see {@link CopiedRack}.
    */
   public static final String KUBERNETES_NAMESPACE = PersistedKey.KUBERNETES_NAMESPACE.key();
 
@@ -36,9 +36,12 @@ public final class StartupFiles {
   public static final String INITIALIZED_PODS = PersistedKey.INITIALIZED_PODS.key();
 
   /**
-   * One line per pod that holds records: {@code HOST/PORT} of its heartbeat. Any other pod starts
-   * its server only after it has reached {@link #REQUIRED_MEMBERS} of them. Without that entry, one
-   * is enough, and this entry is present only while pods are being added.
+   * One line per pod that holds records: {@code HOST/PORT} of its heartbeat. A pod that is not
+   * listed starts its server only after it has reached {@link #REQUIRED_MEMBERS} of the listed
+   * pods.
+   *
+   * <p>If the ConfigMap has no {@link #REQUIRED_MEMBERS} entry, reaching one listed pod is enough.
+   * In that case, the list is present only while pods are being added.
    */
   public static final String MEMBERS = PersistedKey.MEMBERS.key();
 
@@ -68,7 +71,10 @@ public final class StartupFiles {
    */
   public static final Duration REFILL_TIMEOUT = Duration.ofMinutes(5);
 
-  /** The value of the annotation {@code acko.io/migration-hold}, for a pod that lacks it yet. */
+  /**
+   * The value of the annotation {@code acko.io/migration-hold}, for a pod that does not have the
+   * annotation yet.
+   */
   public static final String MIGRATION_HOLD = PersistedKey.MIGRATION_HOLD_ENTRY.key();
 
   /** The value of {@link #MIGRATION_HOLD} for a hold without a deadline. */
@@ -76,7 +82,10 @@ public final class StartupFiles {
 
   private StartupFiles() {}
 
-  /** Returns an entry that counts pods. Like the scripts, it ignores any text but one digit. */
+  /**
+   * Returns an entry that counts pods. The result is empty unless the entry is a single digit from
+   * 1 to 9. The pod's scripts follow the same rule.
+   */
   public static Optional<Integer> number(JsonObject data, String key) {
     return data.text(key).filter(text -> text.matches("[1-9]")).map(Integer::valueOf);
   }

@@ -78,7 +78,7 @@ public final class StatusBackup {
     return values(observed, BOOTSTRAP_ENDED).anyMatch(observed.resource().uid().text()::equals);
   }
 
-  /** Returns the status, with the copies in place of the parts that it lacks. */
+  /** Returns the status, with its missing parts restored from the copies. */
   public static ClusterStatus restore(ObservedCluster observed) {
     ClusterStatus status = observed.resource().status();
     PersistedOperatorState state = status.operatorState();
@@ -90,7 +90,7 @@ public final class StatusBackup {
 
   /**
    * Returns the copy of an operation that the status has lost. If the last valid spec does not have
-   * the operation, the status is right to lack it, and the copy is ignored. Otherwise every
+   * the operation, the status has not lost anything, and the copy is ignored. Otherwise every
    * reconcile would restore and cancel the operation again while the circuit breaker is open.
    */
   private static Optional<OperationState> lostOperation(ObservedCluster observed) {
@@ -188,7 +188,10 @@ public final class StatusBackup {
         copy.text("message").orElse(""));
   }
 
-  /** Returns the documents in an annotation of the ConfigMaps whose field has the given value. */
+  /**
+   * Reads the JSON document in this annotation of each ConfigMap. Returns the documents in which
+   * {@code field} has the given value.
+   */
   private static Stream<JsonObject> copies(
       ObservedCluster observed, String annotation, String field, String value) {
     return values(observed, annotation)

@@ -5,7 +5,8 @@ import java.util.SortedMap;
 
 /**
  * Shows whether the pods that are about to be stopped could start again: whether the API server
- * would admit their replacements, and where those could run. It answers a {@link SuccessorQuery}.
+ * would admit their replacements, and where the replacements could run. It answers a {@link
+ * SuccessorQuery}.
  *
  * @param admissions the result of each dry run, by pod name
  */

@@ -5,8 +5,8 @@ import io.acko.domain.json.JsonObject;
 import java.util.SortedMap;
 
 /**
- * What must be asked before running pods are stopped. A successor is the pod that the StatefulSet
- * controller creates in place of a stopped one.
+ * What the operator asks the API server before it stops running pods. A successor is the pod that
+ * the StatefulSet controller creates in place of a stopped one.
  *
  * @param successors the Pod object of each successor, by pod name. Each is sent as a dry run
  * @param placement the Nodes, volumes and quotas that decide where the successors can run

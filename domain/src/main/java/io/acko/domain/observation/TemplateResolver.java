@@ -31,8 +31,9 @@ public record TemplateResolver(
   public static final String RESYNC = PersistedKey.RESYNC_TEMPLATE.key();
 
   /**
-   * Returns the resolver for a cluster. If the cluster has never run and cannot start, a change of
-   * its template may be the correction, and restarts no server. It then needs no resync annotation.
+   * Returns the resolver for a cluster. If the cluster has never run and cannot start, it follows a
+   * change of its template without the resync annotation. The change may fix the failure, and there
+   * is no running server to restart.
    */
   public static TemplateResolver of(ObservedCluster observed) {
     TemplateResolver resolver = observed.resource().templateResolver();

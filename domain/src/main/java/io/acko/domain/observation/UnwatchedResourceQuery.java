@@ -24,7 +24,8 @@ import java.util.TreeSet;
  * @param eventsOf the objects whose Events are needed
  * @param nodeAddresses whether the addresses of all Kubernetes nodes are needed
  * @param healthOf the Kubernetes nodes whose health is needed
- * @param scheduling present if it must be known whether a pod could be scheduled
+ * @param scheduling what to read to predict whether a pod could be scheduled; empty if no
+ *     prediction is needed
  * @param selectorsOf the kinds (PDB, Service) to list in the Kubernetes namespace, in order to read
  *     their selectors
  */
@@ -86,7 +87,7 @@ public record UnwatchedResourceQuery(
    * <ul>
    *   <li>the Prometheus objects of the desired and the last applied spec,
    *   <li>the addresses of Kubernetes nodes, if the pods advertise them,
-   *   <li>where pods that may have lost a local volume could run,
+   *   <li>the Kubernetes nodes that could run a pod, if that pod may have lost a local volume,
    *   <li>the health of the Kubernetes nodes of unready pods, even if the cluster is paused or
    *       being deleted.
    * </ul>
@@ -137,9 +138,9 @@ public record UnwatchedResourceQuery(
   }
 
   /**
-   * Returns whether the zones of the Kubernetes nodes must be read. The status remembers them, so
-   * they are read only if a server runs on a new Kubernetes node, or while all pods share a single
-   * one.
+   * Returns whether the zones of the Kubernetes nodes must be read. The status remembers the zones,
+   * so they are read in only two cases: a server runs on a new Kubernetes node, or all pods share
+   * one Kubernetes node.
    */
   private static boolean needsZones(ObservedCluster cluster) {
     Set<String> known =

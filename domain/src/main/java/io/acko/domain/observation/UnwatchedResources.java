@@ -21,7 +21,7 @@ import java.util.TreeSet;
  * @param objects the result of each lookup
  * @param schedulableNodes the names of the ready, schedulable Kubernetes nodes
  * @param volumeNodes for each PersistentVolume, the Kubernetes nodes that can access it; no entry
- *     if all can
+ *     if every node can access the volume
  * @param events the Events of each object; no entry if they could not be read
  * @param nodeAddresses the addresses of all Kubernetes nodes
  * @param nodeHealth the health of the requested Kubernetes nodes and of those in {@code
@@ -29,7 +29,7 @@ import java.util.TreeSet;
  * @param volumeHosts for each PersistentVolume that only one Kubernetes node can access, that node
  * @param scheduling empty if it was not requested
  * @param selectors for each requested kind, its objects in the Kubernetes namespace that have a
- *     selector, including those of the operator. The list of PDBs can be half a minute old
+ *     selector, including the operator's own objects. The list of PDBs can be half a minute old
  */
 @Provisional(only = "NOT_QUERIED")
 public record UnwatchedResources(

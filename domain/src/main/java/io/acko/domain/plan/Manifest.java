@@ -53,8 +53,8 @@ public record Manifest(ObjectRef ref, JsonObject body) {
   }
 
   /**
-   * The hash excludes the replica count. A scale-down patches only that field, and updating the
-   * hash would need a second write.
+   * Removes the replica count before the object is hashed. A scale-down patches only that field,
+   * and updating the hash would need a second write.
    */
   private static JsonObject withoutReplicas(JsonObject object) {
     return object.get("spec").isPresent()

@@ -8,7 +8,8 @@ import java.util.Optional;
  * Whether the API server accepts a closed PDB, which is a PDB that allows no pod evictions.
  *
  * <p>The operator closes the PDB while an eviction would be unsafe. Some platforms have an
- * admission policy against such PDBs. A reconcile finds that out from a write or from a dry run.
+ * admission policy against such PDBs. A reconcile detects such a policy from a write or from a dry
+ * run.
  */
 public sealed interface PdbClosing {
 
@@ -21,7 +22,10 @@ public sealed interface PdbClosing {
   /** The closed PDB was not sent, or the request failed for another reason. */
   record Unknown() implements PdbClosing {}
 
-  /** Returns what a dry run of the closed PDB shows. It has no failure if it was accepted. */
+  /**
+   * Returns what a dry run of the closed PDB shows. {@code failure} is empty if the API server
+   * accepted the PDB.
+   */
   static PdbClosing ofDryRun(Optional<Failure> failure) {
     return failure.map(PdbClosing::of).orElseGet(Admitted::new);
   }

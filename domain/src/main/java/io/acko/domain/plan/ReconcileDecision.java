@@ -17,9 +17,10 @@ import java.util.Optional;
  * The result of planning a reconcile, before its steps run.
  *
  * @param observed the state that the plan is based on
- * @param specAccepted whether the observed spec is in effect; otherwise the last valid one is
+ * @param specAccepted whether the observed spec is in effect; otherwise the last valid spec is in
+ *     effect
  * @param retries the writes that were backing off when the plan was made
- * @param breaker the circuit breaker after its permit decision
+ * @param breaker the circuit breaker after it has decided whether this reconcile may apply the spec
  * @param events the circuit breaker events so far
  * @param stateAlways the state to persist whatever the outcome of the steps
  * @param stateOnSuccess the state to persist if every step succeeds
@@ -99,9 +100,9 @@ public record ReconcileDecision(
   }
 
   /**
-   * Returns whether this reconcile cancels a restart with refill. A request whose response was lost
-   * may already have deleted the pod. Its replacement would then keep its storage, and deleted
-   * records would return.
+   * Returns whether this reconcile cancels a restart with refill. The operator may already have
+   * deleted the pod without receiving a response. The replacement pod would then keep its storage,
+   * and deleted records would return.
    */
   private boolean cancelsRefill() {
     return observed.storedState().journal().active().stream()

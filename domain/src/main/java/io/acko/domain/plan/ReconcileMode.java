@@ -9,7 +9,7 @@ public sealed interface ReconcileMode {
 
   /**
    * The resource is being deleted, so only the deletion steps run. If deletion protection keeps the
-   * cluster running, only the steps that protect it run.
+   * cluster running, only the steps that protect the cluster run.
    */
   record Deleting(List<WaitReason> waits) implements ReconcileMode {
     public Deleting {

@@ -14,11 +14,12 @@ import java.util.stream.Stream;
  * of the disrupted pods or their PVCs. A step is skipped if one of its dependencies did not
  * succeed.
  *
- * <p>The outcomes passed to the methods are those of the steps that ran, in order.
+ * <p>Several methods take a list of outcomes. The list has one outcome for each step that has run,
+ * in order.
  *
  * @param postponed the retries of writes that are still needed but are not part of this plan
- * @param unfinishedWork one entry for each policy that needs a later reconcile, with the steps of
- *     this plan that it depends on
+ * @param unfinishedWork one entry for each policy that needs a later reconcile. The entry lists the
+ *     steps of this plan that the policy depends on
  */
 @Provisional(only = {"steps"})
 public record ReconcilePlan(
@@ -66,7 +67,7 @@ public record ReconcilePlan(
         .toList();
   }
 
-  /** Returns the outcomes without those of the steps that match. */
+  /** Returns the outcomes of all steps that do not match {@code excluded}. */
   public List<StepOutcome> outcomesExcept(
       Predicate<PlannedStep> excluded, List<StepOutcome> outcomes) {
     List<PlannedStep> runnable = runnable(outcomes);
@@ -92,7 +93,7 @@ public record ReconcilePlan(
     return unfinishedWork.stream().anyMatch(done::containsAll);
   }
 
-  /** Returns the steps that are not skipped, assuming that those without an outcome succeed. */
+  /** Returns the steps that are not skipped. A step that has not run yet is assumed to succeed. */
   private List<PlannedStep> runnable(List<StepOutcome> outcomes) {
     List<PlannedStep> runnable = new ArrayList<>();
     List<WriteStep> unsuccessful = new ArrayList<>();

@@ -9,7 +9,8 @@ import java.util.Optional;
  * The result of a reconcile after its steps have run.
  *
  * @param events the events to record before the status is written; best effort
- * @param status the status to write if it differs from the current one; empty if none is due
+ * @param status the status to write if it differs from the current one; empty if no status needs to
+ *     be written
  * @param usedTokens the force annotations to remove after the status write, so that a crash does
  *     not lose the request
  * @param retries the writes that are backing off, for the next plan

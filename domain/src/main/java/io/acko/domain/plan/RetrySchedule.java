@@ -14,18 +14,18 @@ public enum RetrySchedule {
   /** A write conflicted or had no effect, as with a stale cache. */
   CONFLICT(2, Duration.ofSeconds(1), Duration.ofMinutes(1)),
   /**
-   * The API server has repeatedly answered with {@code Retry-After}. This delay is added, so that
-   * other writes can run in between.
+   * The API server has repeatedly answered with {@code Retry-After}. This delay is added to the
+   * requested wait, so that other writes can run in between.
    */
   THROTTLED(1, Duration.ofSeconds(1), Duration.ofSeconds(16)),
   /**
-   * A write has failed that must not wait for the breaker, because it protects the running cluster
-   * or belongs to a deletion or a backup.
+   * An urgent write has failed. Its retry must not wait for the breaker, because the write protects
+   * the running cluster or belongs to a deletion or a backup.
    */
   URGENT(0, Duration.ofSeconds(1), Duration.ofMinutes(1)),
   /**
-   * The status, which holds the breaker, could not be written. A shorter maximum backoff of the
-   * breaker also limits this delay.
+   * The status, which holds the breaker, could not be written. This delay never exceeds the
+   * breaker's maximum backoff.
    */
   STATUS(0, Duration.ofSeconds(1), Duration.ofMinutes(5)),
   /** A monitoring object could not be written, or the operator threw an exception. */

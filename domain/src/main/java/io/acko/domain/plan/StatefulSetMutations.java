@@ -15,8 +15,8 @@ import java.util.Optional;
  * <p>A manual change must be reverted. A change by a mutating webhook must be accepted, because the
  * webhook would repeat it after every write.
  *
- * <p>To find out which it is, the operator applies the manifest once more, and records the observed
- * generation in an annotation. Reverting a manual change increments the generation. If the
+ * <p>To find out who made the change, the operator applies the manifest once more, and records the
+ * observed generation in an annotation. Reverting a manual change increments the generation. If the
  * generation still equals the annotation, a webhook has made the same change again, and the
  * operator stops writing.
  */
@@ -26,7 +26,10 @@ public final class StatefulSetMutations {
 
   private StatefulSetMutations() {}
 
-  /** Returns the manifest to apply at the observed version; empty if that would have no effect. */
+  /**
+   * Returns the manifest to apply at the observed version; empty if applying the manifest would
+   * have no effect.
+   */
   public static Optional<Manifest> toApply(Manifest desired, ObservedObject stored) {
     if (desired.matches(stored)) {
       return Optional.empty();

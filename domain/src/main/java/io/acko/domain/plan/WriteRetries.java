@@ -25,8 +25,8 @@ public record WriteRetries(ReconcileInputHash input, List<WriteRetry> all, Retry
       new WriteRetries(ReconcileInputHash.NONE, List.of(), Retry.NONE);
 
   /**
-   * If the backoff of the status is longer than this, the spec is not applied until it ends. A
-   * shorter backoff only sets a timer, and a watch event may start a reconcile earlier.
+   * If the backoff of the status is longer than this, the spec is not applied until the backoff
+   * ends. A shorter backoff only sets a timer, and a watch event may start a reconcile earlier.
    */
   private static final Duration LONG_BACKOFF = Duration.ofMinutes(1);
 
@@ -53,7 +53,7 @@ public record WriteRetries(ReconcileInputHash input, List<WriteRetry> all, Retry
   }
 
   /**
-   * Returns whether the status write is throttled or has a long backoff. Until that ends, the
+   * Returns whether the status write is throttled or has a long backoff. During this wait, the
    * operator only protects the running pods.
    */
   public boolean awaitsStatus() {
@@ -88,7 +88,9 @@ public record WriteRetries(ReconcileInputHash input, List<WriteRetry> all, Retry
     return all.stream().anyMatch(retry -> retry.appliesTo(step) && retry.backoff().isWaiting(now));
   }
 
-  /** Returns why a protective write is throttled or has no effect, if there is one. */
+  /**
+   * Returns why a protective write is throttled or has no effect; empty if there is no such write.
+   */
   public Optional<Problem> protectionProblem() {
     return firstProblem(
         all.stream()
@@ -97,17 +99,20 @@ public record WriteRetries(ReconcileInputHash input, List<WriteRetry> all, Retry
             .filter(retry -> !(retry.last().outcome() instanceof StepOutcome.Conflict)));
   }
 
-  /** Returns why an object of the database cannot be written, if there is one. */
+  /** Returns why an object of the database cannot be written; empty if there is no such problem. */
   public Optional<Problem> problem() {
     return firstProblem(all.stream().filter(retry -> !retry.isMonitoring()));
   }
 
-  /** Returns why a monitoring object cannot be written, if there is one. */
+  /** Returns why a monitoring object cannot be written; empty if there is no such problem. */
   public Optional<Problem> monitoringProblem() {
     return firstProblem(all.stream().filter(WriteRetry::isMonitoring));
   }
 
-  /** Sorts, so that the status does not change with the order of the retries. */
+  /**
+   * Returns the problem whose subject sorts first, so that the status does not change with the
+   * order of the retries.
+   */
   private static Optional<Problem> firstProblem(Stream<WriteRetry> retries) {
     return retries
         .flatMap(retry -> retry.problem().stream())

@@ -12,24 +12,27 @@ import java.util.stream.Stream;
  * Remembers the last attempt of one write, so that the operator does not repeat it in a tight loop.
  * It is kept in memory.
  *
- * <p>A write gets an entry when it fails or conflicts. A successful server-side apply gets one too,
- * because a webhook or another controller may undo it. The entry is dropped when the next plan no
- * longer needs the write.
+ * <p>A write gets an entry when it fails or conflicts. A successful server-side apply also gets an
+ * entry, because a webhook or another controller may undo the write. The entry is dropped when the
+ * next plan no longer needs the write.
  *
  * @param last the last attempt
  * @param backoff the backoff of this write. Successful and unsuccessful attempts are counted
  *     separately
  * @param breakerBackoff present if the circuit breaker has counted the failure. A write that
- *     applies the spec then waits until this time instead of using {@code backoff}. It is normally
- *     the end of the breaker's backoff. A write that fails while the breaker is already backing off
- *     gets a separate end time
+ *     applies the spec then waits until this time instead of using {@code backoff}. This time is
+ *     normally the end of the breaker's backoff. A write that fails while the breaker is already
+ *     backing off gets a separate end time
  */
 public record WriteRetry(
     ReconcilePlan.Attempt last, Retry backoff, Optional<Instant> breakerBackoff) {
   /** A write that conflicts or has no effect is reported from this attempt on. */
   private static final int REPORTED_ATTEMPTS = 3;
 
-  /** Returns the entry after an attempt, given the entries before it; empty if it needs none. */
+  /**
+   * Returns the entry after an attempt, given the entries before it; empty if the write needs no
+   * entry.
+   */
   public static Optional<WriteRetry> after(
       ReconcilePlan.Attempt attempt, WriteRetries earlier, Instant now) {
     WriteStep step = attempt.planned().step();
@@ -127,7 +130,10 @@ public record WriteRetry(
     return last.planned().role() == PlannedStep.Role.MONITORING;
   }
 
-  /** Returns why the write is retried, unless it is too early to call that a problem. */
+  /**
+   * Returns why the write is retried. A conflict or a write without effect is reported only after
+   * {@link #REPORTED_ATTEMPTS} attempts.
+   */
   Optional<Problem> problem() {
     String target = last.planned().step().target().toString();
     return switch (last.outcome()) {

@@ -38,7 +38,8 @@ public sealed interface WriteStep {
   /**
    * Returns whether an uncached read must confirm the observation before the step runs (ADR 0036).
    * This applies to steps that disrupt a pod, delete an object, change {@code aerospike.conf} or
-   * send commands. A scale-up cannot be recognized from the step alone.
+   * send commands. A scale-up also needs an uncached read, but this method cannot recognize a
+   * scale-up from the step alone.
    */
   default boolean requiresFreshRead() {
     return disrupts();
@@ -84,7 +85,10 @@ public sealed interface WriteStep {
       return manifest.ref();
     }
 
-    /** A pod that starts with a configuration from a stale cache would need another restart. */
+    /**
+     * Returns true for an update of a ConfigMap. A pod that starts with a configuration from a
+     * stale cache would need another restart.
+     */
     @Override
     public boolean requiresFreshRead() {
       return expected.isPresent() && target().kind() == ObjectKind.CONFIG_MAP;
@@ -103,7 +107,10 @@ public sealed interface WriteStep {
       return new PatchMetadata(resource.names().self(), patch, WritePrecondition.of(resource));
     }
 
-    /** Once the finalizer is gone, a PVC that the cache missed would never be deleted. */
+    /**
+     * Returns true for the removal of a finalizer. Once the finalizer is gone, a PVC that the cache
+     * missed would never be deleted.
+     */
     @Override
     public boolean requiresFreshRead() {
       return patch instanceof MetadataPatch.RemoveFinalizer;
@@ -136,7 +143,10 @@ public sealed interface WriteStep {
       return target.kind() == ObjectKind.POD && !ObjectNames.isPreflightPod(target);
     }
 
-    /** A leftover preflight pod holds no data and delays nothing. */
+    /**
+     * Deleting a preflight pod is best effort, because a leftover preflight pod holds no data and
+     * delays nothing.
+     */
     @Override
     public boolean isBestEffort() {
       return ApiWrite.super.isBestEffort() || ObjectNames.isPreflightPod(target);
@@ -179,7 +189,10 @@ public sealed interface WriteStep {
   enum RemovalMethod {
     /** Uses the eviction API, which respects a PDB that the user manages. */
     EVICT,
-    /** Deletes the pod directly, because the operator's own PDB blocks all evictions by then. */
+    /**
+     * Deletes the pod directly, because the operator's own PDB blocks all evictions at this stage
+     * of a restart.
+     */
     DELETE,
     /** Removes the pod object without waiting for the kubelet. Its containers may still run. */
     FORCE

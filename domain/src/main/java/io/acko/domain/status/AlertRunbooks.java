@@ -4,7 +4,10 @@ import java.util.Locale;
 
 /** Links each alert to the section of the documentation that says what to do. */
 public final class AlertRunbooks {
-  /** The workflow that builds a release replaces the placeholder with its repository. */
+  /**
+   * The URL of the alerts page. The release workflow replaces the placeholder in the URL with the
+   * name of the repository.
+   */
   public static final String PAGE =
       "https://github.com/OWNER/REPO/blob/HEAD/bootstrap/docs/reference/alerts.md";
 

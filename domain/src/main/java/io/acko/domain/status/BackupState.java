@@ -4,8 +4,8 @@ import io.acko.domain.json.ApiEnum;
 
 /**
  * Whether a stored backup can be trusted. A backup that was taken after a data loss, for example,
- * completes normally but lacks records. Only a good backup is chosen for a restore automatically,
- * and lets older backups be deleted.
+ * completes normally but lacks records. Only a good backup is chosen for a restore automatically.
+ * Also, only a good backup allows older backups to be deleted.
  */
 public enum BackupState implements ApiEnum {
   GOOD("it continues a good backup, or was confirmed"),
@@ -32,7 +32,7 @@ public enum BackupState implements ApiEnum {
     return cause;
   }
 
-  /** Returns whether the data of the backup is taken to be right. */
+  /** Returns whether the data of the backup is considered correct. */
   public boolean isGood() {
     return this == GOOD || this == KEPT;
   }

@@ -71,7 +71,10 @@ public record BackupStatus(
     return with(clusterUid, startTime, Optional.of(summary));
   }
 
-  /** Returns a copy for a later generation of the spec that does not affect the result. */
+  /**
+   * Returns a copy with a later observed generation. It is used when an edit of the spec does not
+   * affect the result.
+   */
   public BackupStatus withGeneration(long generation) {
     return new BackupStatus(
         phase,

@@ -43,7 +43,10 @@ public enum Category {
   EXPECTED_WAIT(INFO, ConditionType.DISRUPTION_BLOCKED),
   /** A step of a change. It explains the phase, and is not listed as a problem. */
   PROGRESS(INFO, ConditionType.RECONCILING),
-  /** Pods are away or starting, and nothing has failed. Alerts use it to stay silent. */
+  /**
+   * Pods are away or starting, and nothing has failed. Some alerts are suppressed while this
+   * category is reported.
+   */
   PLANNED(INFO, ConditionType.RECONCILING),
   SPEC_WARNING(INFO, ConditionType.SPEC_WARNINGS),
   ACCESS_CONTROL(INFO, ConditionType.ACL_SYNCED),
@@ -74,12 +77,15 @@ public enum Category {
     return condition;
   }
 
-  /** Returns the reason of the Warning event; empty if it is that of the problem. */
+  /** Returns the reason of the Warning event; empty if the event uses the problem's own reason. */
   public Optional<String> event() {
     return Optional.of(event).filter(name -> !name.isEmpty());
   }
 
-  /** Returns the reason of the Normal event at the end of a problem; empty if there is none. */
+  /**
+   * Returns the reason of the Normal event at the end of a problem; empty if the category has no
+   * such event.
+   */
   public Optional<String> endEvent() {
     return Optional.of(endEvent).filter(name -> !name.isEmpty());
   }

@@ -9,13 +9,15 @@ import java.util.Optional;
 /**
  * The progress of a restart, a scaling or a migration. It is only reported; no decision uses it.
  *
- * @param completedPods the pods that were restarted, added or removed, migrations included
+ * @param completedPods the pods that were restarted, added or removed, and whose migrations have
+ *     finished
  * @param currentPod the position of the pod in progress, starting at 1; in a batch, the highest
  *     position. It equals {@code completedPods} while a canary awaits approval
  * @param totalPods zero if partitions migrate although no pod is changed, as after a crash
  * @param remainingPartitions empty unless every Aerospike node responded
- * @param timeLeft the rounded estimate; empty if the observations give no basis for one
- * @param podStartTime when the work on the current pod began; empty if it was interrupted
+ * @param timeLeft the rounded estimate of the remaining time; empty if the observations do not
+ *     allow an estimate
+ * @param podStartTime when the work on the current pod began; empty if the work was interrupted
  * @param podDuration how long the previous pod took
  * @param migrationStart the first count of remaining partitions that was taken after all pods had
  *     joined
@@ -67,7 +69,10 @@ public record ChangeProgress(
     return String.join(", ", parts);
   }
 
-  /** Returns the finished share, from 0 to 1. A pod in progress counts by its migration. */
+  /**
+   * Returns the finished share, from 0 to 1. A pod in progress counts in part, according to the
+   * share of partitions that have migrated.
+   */
   public double fraction() {
     double migrated =
         migrationStart.flatMap(start -> remainingPartitions.map(start::migratedShare)).orElse(0.0);

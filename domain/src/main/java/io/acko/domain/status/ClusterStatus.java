@@ -110,8 +110,8 @@ public record ClusterStatus(
   }
 
   /**
-   * Returns whether the Go operator (ACKO) wrote this status. This operator always sets {@code
-   * CircuitBreakerOpen}.
+   * Returns whether the Go operator (ACKO) wrote this status. Such a status lacks the condition
+   * {@code CircuitBreakerOpen}, which this operator always sets.
    */
   public boolean isWrittenByAcko() {
     return condition(ConditionType.CIRCUIT_BREAKER_OPEN).isEmpty();

@@ -44,7 +44,10 @@ public sealed interface Copies {
     }
   }
 
-  /** The responses of the servers allow no count, so any pod may have the only copy. */
+  /**
+   * The copies cannot be counted from the responses of the servers, so any pod may have the only
+   * copy.
+   */
   record Unknown(String cause) implements Copies {
     @Override
     public String summary() {

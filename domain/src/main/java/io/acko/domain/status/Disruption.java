@@ -40,9 +40,12 @@ public record Disruption(
      * that stops the pods, but has not seen them stop yet.
      */
     RECORDED,
-    /** Its pods have stopped, and the cluster has not been stable since. */
+    /** The pods of the disruption have stopped, and the cluster has not become stable again yet. */
     STARTED,
-    /** It is no longer wanted, but a delayed write could still carry it out (ADR 0047). */
+    /**
+     * The operator has cancelled the disruption. An API request that was sent earlier could still
+     * arrive late and stop the pods (ADR 0047).
+     */
     CANCELLED
   }
 
@@ -66,14 +69,14 @@ public record Disruption(
 
   /**
    * Returns the entry after its pods have stopped. If a cancelled restart happened anyway, its
-   * cluster key is cleared, so that it does not count as approved.
+   * cluster key is cleared, so that the restart does not count as approved.
    */
   public Disruption started() {
     String key = stage == Stage.CANCELLED && !isScaleDown() ? "" : clusterKey;
     return new Disruption(type, pods, wasReady, key, startTime, Stage.STARTED);
   }
 
-  /** Returns the part that concerns these pods; empty if there is none. */
+  /** Returns a copy with only the selected pods; empty if no pod is selected. */
   public Optional<Disruption> limitedTo(Predicate<String> selected) {
     SortedMap<String, Uid> part = new TreeMap<>(pods);
     part.keySet().removeIf(selected.negate());
@@ -86,7 +89,7 @@ public record Disruption(
     return type instanceof DisruptionType.ScaleDown;
   }
 
-  /** Returns whether both are equal except for their time. */
+  /** Returns whether both disruptions are equal except for their start time and stage. */
   public boolean isSameAs(Disruption other) {
     return hasSameTargetAs(other)
         && wasReady == other.wasReady

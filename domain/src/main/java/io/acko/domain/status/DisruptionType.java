@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * The ways in which the operator stops pods, together called disruptions. A policy requests one,
- * and the status records it.
+ * The ways in which the operator stops pods, together called disruptions. A policy requests a
+ * disruption, and the status records it.
  */
 public sealed interface DisruptionType {
 
@@ -27,7 +27,8 @@ public sealed interface DisruptionType {
   /**
    * Restarts ready pods.
    *
-   * @param refill present if the pod is to return empty; absent until the disruption is recorded
+   * @param refill present if the pod will restart with empty storage; absent until the disruption
+   *     is recorded
    */
   record Restart(RestartReason reason, Optional<RefillPlan> refill) implements DisruptionType {
     public Restart(RestartReason reason) {
@@ -38,7 +39,7 @@ public sealed interface DisruptionType {
   /**
    * Replaces a pod that is not ready.
    *
-   * @param refill as for a {@link Restart}
+   * @param refill has the same meaning as in {@link Restart}
    */
   record Repair(RestartReason reason, Optional<RefillPlan> refill) implements DisruptionType {
     public Repair(RestartReason reason) {

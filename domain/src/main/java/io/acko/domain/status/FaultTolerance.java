@@ -6,11 +6,12 @@ import java.util.SortedMap;
 
 /**
  * How much data a stable cluster would lose if one Kubernetes node or zone were lost. Each value is
- * the percentage of partitions that have all their replicas there, in the worst Aerospike
- * namespace. It is rounded up, so 0 means no loss.
+ * the percentage of partitions that have all their replicas on that node or in that zone. The most
+ * affected Aerospike namespace determines the value. The value is rounded up, so 0 means no loss.
  *
  * @param lostWithZone empty unless the zone of every node is known
- * @param zones the zone of each Kubernetes node that could be read; empty text if it has none
+ * @param zones the zone of each Kubernetes node that could be read; empty text if the node has no
+ *     zone
  */
 public record FaultTolerance(
     SortedMap<String, Integer> lostWithNode,

@@ -14,8 +14,10 @@ import java.util.stream.Collectors;
  * The short summary of a cluster that {@code kubectl get}, {@code acko status} and the status page
  * show first.
  *
- * @param shown the most severe problem that needs a person, and its cause; empty if there is none
- * @param message their messages, or else what the operator is doing
+ * @param shown the most severe problem that needs a person, and its cause; empty if no problem
+ *     needs a person
+ * @param message the messages of the shown problems. If no problem is shown, the message says what
+ *     the operator is doing
  * @param data the harm to data, the complete copies, and the pods that must keep running
  */
 public record Headline(State state, List<Problem> shown, String message, String data) {
@@ -76,7 +78,10 @@ public record Headline(State state, List<Problem> shown, String message, String 
         data(status));
   }
 
-  /** A lost node matters more than a rejected change that has reached no pod. */
+  /**
+   * Selects the problem to show first. A lost Aerospike node matters more than a rejected change
+   * that has reached no pod.
+   */
   private static Problem first(List<Problem> urgent, ClusterStatus status) {
     Problem first = urgent.getFirst();
     if (first.is(Category.BREAKER_OPEN)

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  *
  * <p>An entry that has started stays until the cluster is stable again. A cancelled entry stays
  * until it is fenced: the operator changes the {@code resourceVersion} of its targets, so that a
- * delayed write can no longer carry it out.
+ * delayed write can no longer carry out the cancelled disruption.
  */
 public record Journal(List<Disruption> entries) {
   public static final Journal EMPTY = new Journal(List.of());
@@ -22,7 +22,10 @@ public record Journal(List<Disruption> entries) {
     entries = List.copyOf(entries);
   }
 
-  /** Returns the disruption that awaits its confirmation. */
+  /**
+   * Returns the disruption in the stage {@code RECORDED}, whose pods have not been seen to stop
+   * yet.
+   */
   public Optional<Disruption> recorded() {
     return in(Stage.RECORDED).stream().findFirst();
   }
@@ -53,7 +56,10 @@ public record Journal(List<Disruption> entries) {
         .or(() -> started().reversed().stream().filter(entry -> !entry.isScaleDown()).findFirst());
   }
 
-  /** Returns whether the operator restarts the pod, or has done so and not repaired it since. */
+  /**
+   * Returns whether the journal has a recorded or started restart of the pod. A repair does not
+   * count as a restart.
+   */
   public boolean restarts(String pod) {
     return active().stream()
         .anyMatch(

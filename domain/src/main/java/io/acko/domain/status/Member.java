@@ -10,11 +10,12 @@ import java.util.Optional;
 /**
  * An entry of {@code status.internal.members}: an Aerospike node that has joined the cluster.
  *
- * @param pod the UID of the pod that joined; a replacement takes the entry once it has joined too
+ * @param pod the UID of the pod that joined. After the pod is recreated, the UID changes only when
+ *     the new pod has joined
  * @param outages how often the node has gone missing. The count starts again after ten minutes
  *     without an outage
- * @param returned since when the node has been in the cluster again; empty while it is not, and
- *     before its first outage
+ * @param returned when the node rejoined the cluster. Empty while the node is outside the cluster,
+ *     and before its first outage
  */
 public record Member(Uid pod, State state, int outages, Optional<Instant> returned) {
   /**
@@ -38,7 +39,10 @@ public record Member(Uid pod, State state, int outages, Optional<Instant> return
     return new Member(replacement, state, outages, returned);
   }
 
-  /** Whether the node is still in the cluster. A problem's text is also its event reason. */
+  /**
+   * Whether the node is still in the cluster. For each state except {@code JOINED}, the text is
+   * also the reason of the Event.
+   */
   public enum State implements ApiEnum {
     JOINED("Joined"),
     UNREACHABLE("MemberUnreachable"),

@@ -8,13 +8,13 @@ import java.util.Optional;
  * fields, so that the operator does not have to derive them from the conditions.
  *
  * @param readinessChange when the cluster last became ready or unready
- * @param restartStart present from the first pod of a rolling restart until the cluster is stable
- *     after the last
+ * @param restartStart when the rolling restart began with its first pod. The time is kept until the
+ *     cluster is stable after the last pod
  * @param stallStart since when no node has allowed migrations
  * @param noLossSince when records were last lost, or else when this status was first written. If
  *     the value differs between two backups, records may have been lost in between
  * @param bootstrapEnded whether the initial restore of {@code spec.bootstrap} has ended; empty if
- *     the spec requests none
+ *     the spec requests no bootstrap
  * @param hasMonitoringObjects whether a ServiceMonitor or PrometheusRule may exist. They are not
  *     watched
  * @param acceptedSpecFails whether the spec that is being rolled out fails on a pod or has not

@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param dynamicConfigStatus empty unless the running Aerospike node was part of a dynamic change
  * @param dynamicConfigChanges the parameters of the last dynamic change; empty after a rollback
  * @param lastRestart why and when the operator last restarted the pod
- * @param nodeId empty, like the components after it, while the Aerospike node does not respond
+ * @param nodeId the ID of the Aerospike node. This field and all following fields are empty while
+ *     the Aerospike node does not respond
  */
 public record PodStatus(
     String podIp,

@@ -9,21 +9,21 @@ import java.util.List;
  * a second Aerospike node loses its storage before the cluster has recovered from the first loss.
  *
  * @param pods the pods that together may have held all replicas of those records
- * @param time when that was first observed
+ * @param time when the possible loss was first observed
  */
 public record PossibleDataLoss(
     List<String> namespaces, List<String> pods, Instant time, Kind kind) {
 
   /** What has happened to the pods, from the smallest loss to the largest. */
   public enum Kind {
-    /** They were killed and kept their storage, so only unflushed writes are affected. */
+    /** The pods were killed and kept their storage, so only unflushed writes are affected. */
     RECENT_WRITES,
     /**
      * The cluster served clients without these pods, so updates may have replaced the records
      * stored on them.
      */
     OVERWRITTEN,
-    /** They lost their storage. */
+    /** The pods lost their storage. */
     STORAGE_LOST
   }
 

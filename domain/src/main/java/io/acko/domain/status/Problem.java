@@ -29,7 +29,8 @@ public record Problem(
   /** How urgently a problem needs a person. */
   public enum Severity implements ApiEnum {
     /**
-     * Records are lost, unavailable or one stopped server from being lost, or writes are rejected.
+     * Records are lost or unavailable, or writes are rejected. A problem is also critical if
+     * stopping one more server would lose records.
      */
     CRITICAL,
     /** The cluster needs a person soon. */
@@ -91,7 +92,10 @@ public record Problem(
         && needsPerson() == other.needsPerson();
   }
 
-  /** Returns the messages, with each action once after the messages that share it. */
+  /**
+   * Joins the messages into one text. Messages with the same action are grouped, and the action
+   * follows each group once.
+   */
   public static String describe(List<Problem> problems) {
     return problems.stream()
         .map(Problem::action)

@@ -903,7 +903,7 @@ public enum Reason implements ApiEnum {
     return action;
   }
 
-  /** Parses a reason; empty for one that only another operator version knows. */
+  /** Parses a reason; empty for a reason that only another operator version knows. */
   public static Optional<Reason> of(String text) {
     return ApiEnum.parse(values(), text);
   }

@@ -13,7 +13,8 @@ import java.util.SortedMap;
  * empties nothing until the operator authorizes it (ADR 0073).
  *
  * @param previous the UID of the pod that the operator deleted
- * @param replacement the UID of the one pod that may be authorized; absent until it exists
+ * @param replacement the UID of the one pod that may be authorized; absent until the replacement
+ *     pod exists
  * @param peers the other members of the stable cluster, which hold a replica of every record
  * @param startTime when the restart was recorded
  * @param cause why the refill was abandoned; otherwise empty
@@ -45,7 +46,7 @@ public record Refill(
     peers = ImmutableSortedMap.copyOf(peers);
   }
 
-  /** Returns whether the pod has yet to empty its storage or to keep it. */
+  /** Returns whether it is still undecided if the pod will empty its storage or keep it. */
   public boolean isUndecided() {
     return stage == Stage.PENDING || stage == Stage.AUTHORIZED;
   }

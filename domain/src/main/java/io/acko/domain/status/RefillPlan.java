@@ -9,7 +9,8 @@ import java.util.List;
  * @param namespaces the Aerospike namespaces to empty. All their records had a replica on another
  *     node
  * @param awaitsMigrations whether the pod keeps its records until the other nodes have restored the
- *     replication factor without it. It is true if they had room for that
+ *     replication factor without this pod. The value is true if the other nodes had room for the
+ *     additional replicas
  */
 public record RefillPlan(List<String> namespaces, boolean awaitsMigrations) {
   public RefillPlan {

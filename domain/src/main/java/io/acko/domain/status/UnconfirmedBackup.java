@@ -6,11 +6,11 @@ import java.util.Optional;
 
 /**
  * A backup that may lack records of the last good backup, for example because it was taken after a
- * data loss. Until the user confirms it, it causes no older backup to be deleted, and it is
- * restored only if the user names it (ADR 0092).
+ * data loss. Until the user confirms this backup, no older backup is deleted because of it. An
+ * unconfirmed backup is restored only if the user selects it explicitly (ADR 0092).
  */
 public record UnconfirmedBackup(BackupId id, BackupState state) {
-  /** Parses the form of {@link #text}; empty for empty text. */
+  /** Parses the output of {@link #text}; empty for empty text. */
   public static Optional<UnconfirmedBackup> parse(String text) {
     if (text.isEmpty()) {
       return Optional.empty();
@@ -27,7 +27,7 @@ public record UnconfirmedBackup(BackupId id, BackupState state) {
     return id + " " + state.text();
   }
 
-  /** Returns a sentence without its period. */
+  /** Returns a sentence that says why the backup is unconfirmed, without the final period. */
   public String describe() {
     return "The newest backup, " + id + ", is unconfirmed, because " + state.cause();
   }

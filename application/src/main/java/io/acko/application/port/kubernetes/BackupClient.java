@@ -15,12 +15,15 @@ import java.util.List;
  */
 public interface BackupClient {
 
-  /** Creates a resource. It is a {@link StepOutcome.Conflict} if the name is taken. */
+  /** Creates a resource. Returns {@link StepOutcome.Conflict} if the name is taken. */
   StepOutcome create(BackupKey key, JsonObject spec);
 
   /** Returns the complete resource. */
   ReadResult<JsonObject> stored(BackupKey key);
 
-  /** Returns the complete resources that name a cluster; none if their CRD is not installed. */
+  /**
+   * Returns the complete resources of this kind that refer to the cluster. The list is empty if the
+   * CRD of this kind is not installed.
+   */
   Reading<List<JsonObject>> list(BackupKind kind, ClusterKey cluster);
 }

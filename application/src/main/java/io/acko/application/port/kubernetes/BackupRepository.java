@@ -22,7 +22,7 @@ public interface BackupRepository {
   /** Returns a resource from a cache. The result is unknown while the cache is not synced. */
   ReadResult<BackupResource> read(BackupKey key);
 
-  /** Returns the resources of all three kinds in a namespace from a cache. */
+  /** Returns the cached backups, restores and schedules of a Kubernetes namespace. */
   Reading<List<BackupResource>> list(String namespace);
 
   /** Replaces the status if the resource still has its UID and resource version. */
@@ -34,7 +34,7 @@ public interface BackupRepository {
   /** Removes the force-reconcile annotations if they still have the values that were read. */
   StepOutcome removeRetryTokens(BackupMetadata resource);
 
-  /** Creates an AerospikeBackup without an owner. It is a conflict if the name is taken. */
+  /** Creates an AerospikeBackup without an owner. Returns a conflict if the name is taken. */
   StepOutcome createBackup(BackupKey key, Map<String, String> labels, BackupSpec spec);
 
   /** Deletes an AerospikeBackup if it still has its UID and resource version. */

@@ -10,8 +10,8 @@ import io.acko.domain.spec.ClusterKey;
 public interface ClusterObserver {
 
   /**
-   * Returns the cluster's current state. The result is not found if the resource does not exist,
-   * and unknown while the caches are not synced. Never throws.
+   * Returns the cluster's current state. The result is {@code NotFound} if the resource does not
+   * exist, and {@code Unknown} while the caches are not synced. Never throws.
    */
   ReadResult<ObservedCluster> observe(ClusterKey key);
 }

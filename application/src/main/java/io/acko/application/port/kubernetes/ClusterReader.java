@@ -17,7 +17,10 @@ public interface ClusterReader {
   /** Returns the complete resource, or an unknown result if the request fails. Never throws. */
   ReadResult<JsonObject> stored(ClusterKey key);
 
-  /** Returns the complete resources in one namespace, or in all. Never throws. */
+  /**
+   * Returns the complete resources in one Kubernetes namespace, or in all namespaces if the
+   * argument is empty. Never throws.
+   */
   Reading<List<JsonObject>> list(Optional<String> namespace);
 
   /** Returns the Events of the cluster with this UID, oldest first. Never throws. */
@@ -27,7 +30,8 @@ public interface ClusterReader {
   Reading<Map<String, String>> podNodes(ClusterKey key);
 
   /**
-   * Returns the zone of a Kubernetes node; empty if it has none or cannot be read. Never throws.
+   * Returns the zone of a Kubernetes node; empty if the node has no zone or cannot be read. Never
+   * throws.
    */
   Optional<String> zone(String node);
 

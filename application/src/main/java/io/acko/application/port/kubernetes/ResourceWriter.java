@@ -31,8 +31,8 @@ public interface ResourceWriter {
   Optional<Failure> dryRun(ClusterResource owner, WriteStep.Apply step);
 
   /**
-   * Asks whether the API server would admit a pod, with a server-side dry run of its creation. A
-   * pod of that name may exist. Never throws.
+   * Asks whether the API server would admit a pod, with a server-side dry run of its creation. The
+   * check also works if a pod with the same name already exists. Never throws.
    *
    * @param cluster the cluster in whose Kubernetes namespace the pod would be created
    * @param pod the complete Pod object

@@ -7,8 +7,9 @@ import io.acko.domain.api.Provisional;
 public interface LeaderStatus {
 
   /**
-   * Returns whether the Lease was renewed so recently, by a monotonic clock, that no other replica
-   * can hold it. Call this before every write, because the process may have been suspended.
+   * Returns whether this replica has renewed the Lease so recently that no other replica can hold
+   * the Lease. The time is measured with a monotonic clock. Call this before every write, because
+   * the process may have been suspended.
    */
   boolean isLeader();
 }

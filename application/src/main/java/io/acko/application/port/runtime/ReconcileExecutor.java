@@ -20,7 +20,10 @@ public interface ReconcileExecutor {
     return false;
   }
 
-  /** Runs a poll of a cluster's Aerospike nodes, by default like a reconcile. */
+  /**
+   * Runs a poll of a cluster's Aerospike nodes. By default, the poll is started in the same way as
+   * a reconcile.
+   */
   default void poll(ClusterKey key, Runnable poll) {
     start(key, poll);
   }
