@@ -28,7 +28,7 @@ public record Assessment(
   public enum Change {
     /** Pods are away, and the others copy their records. */
     ABSENCE,
-    /** Servers start, on their old storage or on new. */
+    /** Servers start, on their old storage or on new storage. */
     START,
     REMOVAL,
     REPLICAS,
@@ -72,8 +72,8 @@ public record Assessment(
   }
 
   /**
-   * A server that runs above one of its memory limits aborts when it loads the same records
-   * (8.1.2).
+   * Returns whether this usage keeps a server from starting. A running server can exceed a memory
+   * limit, but a starting server aborts when it loads the same records from disk (8.1.2).
    */
   private boolean preventsStart(Usage usage) {
     return (usage.limit() == Limit.INDEXES || usage.limit() == Limit.SYSTEM_MEMORY)
@@ -86,8 +86,8 @@ public record Assessment(
   }
 
   /**
-   * Returns whether a hold of migrations puts off the breaches until the pod is back. They occur
-   * only if the hold ends before that.
+   * Returns whether a hold of migrations puts off the breaches until the pod is back. The breaches
+   * then occur only if the hold ends before the pod is back.
    */
   public boolean isHeld() {
     return before.holds() == HoldSupport.AVAILABLE && needsHold();
@@ -116,12 +116,14 @@ public record Assessment(
         && !exhaustsMemory();
   }
 
-  /** If a hold would avoid the breaches but is not available, returns why it is not. */
+  /**
+   * If a hold would avoid the breaches but is not available, returns why the hold is unavailable.
+   */
   public Optional<String> holdObstacle() {
     return needsHold() && !isHeld() ? Optional.of(before.holds().obstacle()) : Optional.empty();
   }
 
-  /** Returns the first breach of each namespace that has this outcome. */
+  /** Returns, for each namespace, the first breach with this outcome. */
   public SortedMap<String, Usage> breaches(Limit.Outcome outcome) {
     SortedMap<String, Usage> first = new TreeMap<>();
     breaches().stream()

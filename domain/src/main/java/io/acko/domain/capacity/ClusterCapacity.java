@@ -17,14 +17,15 @@ import java.util.function.UnaryOperator;
  * Aerospike nodes have. Methods such as {@link #whileAway} and {@link #removing} each describe a
  * change, and return an {@link Assessment} of whether the data would still fit.
  *
- * @param loads by namespace
+ * @param loads the amount of data in each namespace
  */
 public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSupport holds) {
 
   /**
-   * Measures a cluster. A member that does not serve is taken to be like the others.
+   * Measures a cluster. A member that does not serve is assumed to have the same limits as the
+   * serving members.
    *
-   * @return unknown if no member serves, or if one omits a figure
+   * @return unknown if no member serves, or if a serving member omits a required statistic
    */
   public static Reading<ClusterCapacity> of(
       ObservedCluster observed, List<String> members, Instant now) {
@@ -53,7 +54,10 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSuppor
   }
 
   /**
-   * Assesses the start of these pods; {@code start} returns a {@link NodeCapacity#restarted} node.
+   * Assesses the start of these pods.
+   *
+   * @param start converts a running node into a starting node, as {@link NodeCapacity#restarted}
+   *     does
    */
   public Assessment starting(List<String> pods, UnaryOperator<NodeCapacity> start) {
     Layout after = layout.with(pods, start);
@@ -101,8 +105,8 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSuppor
 
   /**
    * Assesses a restore. It is unknown how many keys of the backup already exist in the namespace,
-   * so the largest possible overlap is assumed. Adding both sizes would refuse to restore a
-   * half-full cluster from its own backup.
+   * so the largest possible overlap is assumed. If both sizes were added, a half-full cluster could
+   * not be restored from its own backup.
    */
   public Assessment restoring(String namespace, Load backup, RestoreSpec.ExistingRecords existing) {
     SortedMap<String, Load> restored = new TreeMap<>(loads);
@@ -124,14 +128,14 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSuppor
     return new ClusterCapacity(loads, other, holds);
   }
 
-  /** Returns the cluster with this many times its records. */
+  /** Returns the cluster with its amount of data multiplied by the factor. */
   public ClusterCapacity grownBy(double factor) {
     SortedMap<String, Load> grown = new TreeMap<>(loads);
     grown.replaceAll((_, load) -> load.times(factor));
     return new ClusterCapacity(grown, layout, holds);
   }
 
-  /** Leaves out the evictions of the namespaces in which the user accepts them. */
+  /** Returns a copy whose forecasts ignore record evictions in the accepted namespaces. */
   public ClusterCapacity acceptingEvictions(Predicate<String> accepted) {
     SortedMap<String, Load> changed = new TreeMap<>(loads);
     changed.replaceAll(

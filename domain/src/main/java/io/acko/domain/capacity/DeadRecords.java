@@ -13,19 +13,20 @@ import io.acko.domain.status.NamespaceStatus;
  *
  * @param likelyBytes the amount that was observed to be removed. It is compared with the limits
  *     that stop writes, where an underestimate can be fixed by adding room
- * @param cautiousBytes at least {@code likelyBytes}; after a large truncation, all the space that
- *     could hold dead records. It is compared with the eviction thresholds, because a record
- *     eviction cannot be undone
+ * @param cautiousBytes a pessimistic estimate, never below {@code likelyBytes}. After a large
+ *     truncation, it is all the space that could hold dead records. It is compared with the
+ *     eviction thresholds, because a record eviction cannot be undone
  */
 public record DeadRecords(double likelyBytes, double cautiousBytes) {
   static final DeadRecords NONE = new DeadRecords(0, 0);
 
-  /** A truncation is small below this part of a node's storage. */
+  /** A truncation counts as small if it removes less than this fraction of a node's storage. */
   private static final double SMALL_PART = 0.02;
 
   /**
    * Returns whether a truncation may have left many records on this node. No statistic counts them
-   * (8.1.2). The evidence is a fall of the usage, or else that the truncated sets are large again.
+   * (8.1.2). Their size is therefore estimated from how far the usage has fallen, plus the size to
+   * which the truncated sets have grown again.
    *
    * @param copyBytes the present size of one copy of all records
    */

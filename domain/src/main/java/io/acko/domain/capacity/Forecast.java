@@ -16,10 +16,10 @@ public record Forecast(List<Usage> usages) {
   private static final int PARTITIONS = 4096;
   private static final int STANDARD_DEVIATIONS = 3;
 
-  /** For the records that clients add while the change runs. */
+  /** A margin of 2% for the records that clients add while the change runs. */
   private static final double GROWTH = 1.02;
 
-  /** Differences below this come from rounding. */
+  /** Two usages count as equal if they differ by less than this factor, to allow for rounding. */
   private static final double SAME = 1.0001;
 
   /** Whether to allow for uneven shares and growth. */
@@ -66,7 +66,7 @@ public record Forecast(List<Usage> usages) {
     return List.copyOf(fullest.values());
   }
 
-  /** Returns the pods that may have this peak. Which one gets the most partitions is not known. */
+  /** Returns the pods that may have this peak. Which pod gets the most partitions is not known. */
   public List<String> podsAt(Usage peak) {
     return usages.stream()
         .filter(usage -> usage.hasSameLimitAs(peak) && usage.ratio() * SAME >= peak.ratio())
@@ -74,7 +74,7 @@ public record Forecast(List<Usage> usages) {
         .toList();
   }
 
-  /** Returns the reached limits, except those that were exceeded at least as far before. */
+  /** Returns the limits that are newly reached, or exceeded further than in {@code before}. */
   List<Usage> worseThan(Forecast before) {
     return reached().stream()
         .filter(

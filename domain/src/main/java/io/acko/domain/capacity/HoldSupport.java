@@ -19,7 +19,10 @@ public enum HoldSupport {
       "pods can hold migrations only once all of them were started by this operator version"),
   SHORT_GRACE_PERIOD("holding migrations needs a terminationGracePeriodSeconds of at least 10");
 
-  /** The preStop hook must have ended, with time left for the server to flush. */
+  /**
+   * The shortest grace period that allows a hold. It must cover the preStop hook and leave the
+   * server time to flush its writes.
+   */
   private static final Duration MIN_GRACE_PERIOD = Duration.ofSeconds(10);
 
   private final String obstacle;

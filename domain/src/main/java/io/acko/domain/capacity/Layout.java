@@ -31,7 +31,7 @@ public record Layout(List<NodeCapacity> nodes, Map<String, Integer> replicas) {
     return new Layout(nodes.stream().filter(node -> !pods.contains(node.pod())).toList(), replicas);
   }
 
-  /** Adds running nodes that are like the last one. */
+  /** Adds running nodes that have the same limits as the last node of this layout. */
   public Layout withMore(List<String> pods) {
     return new Layout(
         Stream.concat(nodes.stream(), pods.stream().map(pod -> nodes.getLast().copyAs(pod)))
@@ -92,9 +92,10 @@ public record Layout(List<NodeCapacity> nodes, Map<String, Integer> replicas) {
   }
 
   /**
-   * Returns how many times its share a node holds at most while it joins. For example, a node that
-   * holds half of the records and starts with a new ID gets another half. About half of that is on
-   * its disk already, so it may hold 1.5 times its share for a while.
+   * Returns the factor by which a joining node may temporarily exceed its share of the records. For
+   * example, a node holds half of the records and restarts with a new ID. It is then assigned a
+   * different half. About 50% of the assigned records are on its disk already, so the factor is
+   * 1.5.
    */
   double peakFactor(NodeCapacity node, String namespace) {
     NodeStorage storage = node.namespaces().get(namespace);

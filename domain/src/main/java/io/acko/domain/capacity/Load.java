@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * replication factor is. A forecast multiplies it by a node's share to get that node's usage.
  *
  * @param indexBytes the primary, set and secondary indexes
- * @param sets the part of each set
+ * @param sets the amount of data in each Aerospike set
  * @param evictable false only if it is known that no record has a TTL
  * @param evictionCutoff the last record eviction removed the records that expire before this time;
  *     empty once the time has passed

@@ -29,7 +29,10 @@ import java.util.stream.Stream;
  * data in each namespace ({@link Load}), and the room on each node ({@link Layout}).
  */
 final class Measurement {
-  /** The fraction of the records by which the server's last count of TTLs may be out of date. */
+  /**
+   * The tolerance for an outdated count of records without a TTL. That count may differ from the
+   * current number of records by this fraction.
+   */
   private static final double MAX_UNCOUNTED = 0.05;
 
   /** The default of {@code max-record-size}. */
@@ -228,8 +231,8 @@ final class Measurement {
 
   /**
    * Estimates what a cold start loads. Removed records stay on disk until their block is written
-   * again. The server reuses freed blocks before untouched ones, so they take at most the room that
-   * was ever occupied (8.1.2).
+   * again. The server reuses freed blocks before untouched ones, so removed records take at most
+   * the room that was ever occupied (8.1.2).
    */
   private NodeStorage storage(String name, ObservedNamespace namespace, Load load) {
     ObservedStorageUsage usage = namespace.storage();

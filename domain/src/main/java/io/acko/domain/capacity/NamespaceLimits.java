@@ -21,8 +21,8 @@ import java.util.function.UnaryOperator;
  *
  * @param parts the number of files, devices or memory stripes
  * @param inMemory whether the records take memory, with or without a copy on disk
- * @param settings a limit of 0 is disabled
- * @param quotas by set
+ * @param settings the value of each capacity setting; the value 0 disables a limit
+ * @param quotas the quota of each Aerospike set, by set name
  */
 public record NamespaceLimits(
     Medium medium,
@@ -68,7 +68,10 @@ public record NamespaceLimits(
         quotas);
   }
 
-  /** Returns the limits of a new server with this block, and raw devices of this size. */
+  /**
+   * Returns the limits of a new server with this namespace configuration and raw devices of this
+   * size.
+   */
   public static NamespaceLimits of(ConfBlock namespace, long deviceBytes) {
     return new NamespaceLimits(
             Medium.DEVICES, 1, deviceBytes, /* inMemory= */ false, Map.of(), Map.of())
@@ -86,7 +89,10 @@ public record NamespaceLimits(
     return blocks;
   }
 
-  /** Returns the limits after a start with this block. A raw device is taken to keep its size. */
+  /**
+   * Returns the limits after a start with this namespace configuration. A raw device is assumed to
+   * keep its size.
+   */
   public NamespaceLimits configuredBy(ConfBlock namespace) {
     ConfBlock engine = namespace.block("storage-engine").orElse(namespace);
     int files = (int) engine.settings("file").count();
@@ -97,7 +103,7 @@ public record NamespaceLimits(
           case FILES -> files * CapacitySetting.FILE_SIZE.in(namespace);
           case DEVICES -> medium == Medium.DEVICES ? totalBytes / parts * devices : totalBytes;
         };
-    // The server rounds the configured size, so an unchanged one keeps the reported figure.
+    // The server rounds the configured size, so keep the reported size if it was not edited.
     boolean isReported = medium == Medium.DEVICES || configuredBytes() > 0;
     boolean sameSize =
         !isReported || (medium == medium(files, devices) && bytes == configuredBytes());
@@ -115,7 +121,8 @@ public record NamespaceLimits(
   }
 
   /**
-   * Returns whether the other limits give more storage, or else a setting that leaves more room.
+   * Returns whether the other limits give more room. If the storage sizes differ, only the size
+   * counts. Otherwise one setting that leaves more room is enough.
    */
   public boolean areRaisedBy(NamespaceLimits other) {
     if (other.totalBytes != totalBytes) {

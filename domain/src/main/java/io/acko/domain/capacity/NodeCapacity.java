@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * The storage and memory of one Aerospike node, as an input of a capacity forecast. A {@link
- * Layout} has one for each pod.
+ * Layout} has one instance for each pod.
  *
  * @param id its Aerospike node ID, which affects its share of the records (ADR 0091)
  * @param start whether and how its server starts in the change
@@ -36,11 +36,11 @@ public record NodeCapacity(
   public enum Start {
     /** The server keeps running. */
     NONE,
-    /** The server gets the partitions back that it has loaded. */
+    /** The server keeps its node ID, so it is assigned the same partitions that it has loaded. */
     SAME_ID,
     /**
-     * The server has another node ID, so it gets other partitions. It keeps the loaded ones until
-     * their migration has ended (server 8.1.2).
+     * The server has another node ID, so it gets other partitions. It keeps the loaded partitions
+     * until their migration has ended (server 8.1.2).
      */
     NEW_ID
   }
@@ -80,7 +80,10 @@ public record NodeCapacity(
     return new NodeCapacity(pod, id, kept, memory, Start.SAME_ID);
   }
 
-  /** Returns the node after a {@code set-config}, which may concern no limit. */
+  /**
+   * Returns the node after a {@code set-config}. The node is unchanged if the setting is not a
+   * capacity setting.
+   */
   public NodeCapacity with(DynamicSetting change) {
     Optional<CapacitySetting> setting = CapacitySetting.named(change.name());
     Optional<Long> value = ConfNumberParser.size(change.value()).map(Number::longValue);

@@ -35,7 +35,7 @@ final class NodeForecast {
     }
   }
 
-  /** For a node that is judged without the other nodes. */
+  /** Creates a forecast for one node, without considering the other nodes. */
   NodeForecast(NodeCapacity node, Map<String, Load> shares) {
     this(node, shares, new Layout(List.of(node), Map.of()));
   }
@@ -162,7 +162,7 @@ final class NodeForecast {
     add(held, Limit.POD_MEMORY, memory.idleBytes() + ofAll, memory.podLimitBytes(), FULL);
   }
 
-  /** A size or a percentage of 0 disables the limit. */
+  /** Adds the usage of one limit, unless a size or percentage of 0 disables that limit. */
   private void add(Held held, Limit limit, double expected, double whole, long percent) {
     if (whole > 0 && percent > 0) {
       usages.add(usage(held, limit, expected, whole * percent / FULL, whole));

@@ -8,10 +8,10 @@ import java.math.BigDecimal;
 /**
  * The memory of one node, which its namespaces share.
  *
- * @param systemBytes the total memory that the server sees: that of its host, or of its cgroup if
- *     it tracks the cgroup
- * @param otherBytes the part of that which is used, but not by records and indexes
- * @param podLimitBytes the limit of the server container; 0 for none
+ * @param systemBytes the total memory that the server sees. This is the host's memory, or the
+ *     cgroup's limit if the server tracks its cgroup
+ * @param otherBytes the system memory that is used for anything other than records and indexes
+ * @param podLimitBytes the memory limit of the server container; 0 if there is no limit
  */
 public record NodeMemory(double systemBytes, double otherBytes, double podLimitBytes) {
   private static final double IDLE_BYTES =

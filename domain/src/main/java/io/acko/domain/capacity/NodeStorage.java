@@ -39,7 +39,10 @@ public record NodeStorage(
     return new NodeStorage(limits, other, dead, deadWithoutCutoff);
   }
 
-  /** Returns the memory with these indexes. An open block takes memory only as it is written. */
+  /**
+   * Returns the memory that the namespace uses if its indexes have this size. An open block takes
+   * memory only as it is written.
+   */
   double memoryBytes(double indexBytes) {
     return indexBytes
         + (limits.inMemory() ? blocks.liveBytes() + blocks.closedOverheadBytes(limits) : 0);

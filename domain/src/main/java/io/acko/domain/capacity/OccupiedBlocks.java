@@ -43,7 +43,8 @@ public record OccupiedBlocks(double liveBytes, double overheadBytes) {
 
   /**
    * Returns the occupied bytes if defragmentation frees nothing. Records that leave become gaps.
-   * Records that arrive get as many gaps as the present ones, because the same clients update them.
+   * Records that arrive get as many gaps as the present records, because the same clients update
+   * them.
    */
   private double likePresentBlocks(double data, NamespaceLimits limits) {
     if (data <= liveBytes || liveBytes == 0) {
@@ -59,8 +60,8 @@ public record OccupiedBlocks(double liveBytes, double overheadBytes) {
   }
 
   /**
-   * Returns the live part of a new block. For example, two records of 3 MiB fill 0.75 of it. Only
-   * the mean size of the records is known.
+   * Returns the fraction of a newly written block that records fill. For example, two records of 3
+   * MiB fill 0.75 of it. Only the mean size of the records is known.
    */
   static double fillWhenWritten(Load load) {
     if (load.records() <= 0 || load.dataBytes() <= 0) {
@@ -73,9 +74,9 @@ public record OccupiedBlocks(double liveBytes, double overheadBytes) {
   }
 
   /**
-   * Returns the mean live part of a block under random updates. A block loses its records
-   * exponentially until it is defragmented, which gives 0.72 for small records and the default
-   * threshold.
+   * Returns the mean fraction of a block that live records fill under random updates. A block loses
+   * its records exponentially until it is defragmented, which gives 0.72 for small records and the
+   * default threshold.
    */
   private static double fillWhenOverwritten(double whenWritten, NamespaceLimits limits) {
     CapacitySetting setting = CapacitySetting.DEFRAG_THRESHOLD;

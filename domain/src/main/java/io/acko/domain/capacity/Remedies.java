@@ -240,7 +240,10 @@ final class Remedies {
     return Optional.of(settingChange(remedy));
   }
 
-  /** A pod that starts empty loads no deleted records. */
+  /**
+   * Suggests a refill if the records then fit. A refill can help because a pod that starts empty
+   * loads no deleted records.
+   */
   private Optional<String> refill() {
     Layout layout = assessment.after();
     long starting = layout.nodes().stream().filter(NodeCapacity::starts).count();
@@ -255,7 +258,10 @@ final class Remedies {
     return Optional.of("for a restart, use spec.lifecycle.onPlannedRestart: Refill");
   }
 
-  /** In a rolling restart, the nodes that have not started yet keep their storage and memory. */
+  /**
+   * Applies an edit that needs a restart. In a rolling restart, the nodes that have not started yet
+   * keep their storage and memory.
+   */
   private Layout restartedWith(Layout layout, UnaryOperator<NodeCapacity> edit) {
     if (assessment.change() != Assessment.Change.START) {
       return layout.withEach(edit);
@@ -265,7 +271,7 @@ final class Remedies {
 
   /**
    * Returns whether a rolling restart is possible with the present room. Larger storage and more
-   * memory take effect only through a restart, so they are no remedy otherwise.
+   * memory take effect only through a restart, so they are suggested only if a restart is possible.
    */
   private boolean canRestart() {
     if (assessment.change() == Assessment.Change.START

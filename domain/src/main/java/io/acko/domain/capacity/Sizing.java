@@ -12,22 +12,25 @@ import java.util.TreeMap;
  * NodeForecast} as the capacity checks of a running cluster.
  */
 public final class Sizing {
-  /** The size of a record, where the spec does not limit the indexes. */
+  /** The record size that is assumed if the spec sets no {@code indexes-memory-budget}. */
   public static final int ASSUMED_RECORD_BYTES = 1024;
 
   private static final long MOST_BLOCKS_PER_PART = 1L << 24;
 
-  /** Any limit above the idle use makes the forecast report the memory of the pod. */
+  /**
+   * A memory limit that is never reached. Without a limit, the forecast would not report the pod's
+   * memory usage.
+   */
   private static final NodeMemory UNLIMITED = new NodeMemory(0, 0, Double.MAX_VALUE);
 
   private Sizing() {}
 
   /**
-   * Returns the smallest storage that accepts writes with this much data. It is never smaller than
-   * that of the given limits.
+   * Returns the smallest storage that accepts writes with this much data. The result is never below
+   * the storage size in {@code limits}.
    *
-   * @param fillPercent how much of an occupied block is live; updates lower it to {@code
-   *     defrag-lwm-pct}
+   * @param fillPercent the percentage of an occupied block that current records fill; updates lower
+   *     it to {@code defrag-lwm-pct}
    */
   public static long storageBytes(NamespaceLimits limits, long dataBytes, long fillPercent) {
     long step = NamespaceLimits.BLOCK_BYTES * limits.parts();
@@ -44,7 +47,11 @@ public final class Sizing {
     return Math.max(limits.totalBytes(), enough * step);
   }
 
-  /** Returns the memory of a server whose namespaces are all full, by their names. */
+  /**
+   * Returns the memory that a server needs when all its namespaces are full.
+   *
+   * @param namespaces the limits of each namespace, by name
+   */
   public static long memoryBytes(Map<String, NamespaceLimits> namespaces) {
     SortedMap<String, NodeStorage> storage = new TreeMap<>();
     SortedMap<String, Load> loads = new TreeMap<>();

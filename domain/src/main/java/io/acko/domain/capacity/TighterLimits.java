@@ -20,7 +20,10 @@ import java.util.stream.Stream;
  * usage.
  */
 public final class TighterLimits {
-  /** Both specs get the same machine, so its size does not matter. */
+  /**
+   * An arbitrary amount of system memory. The value does not matter, because both specs are
+   * evaluated with the same amount.
+   */
   private static final double SYSTEM_BYTES = 0x1p40;
 
   private TighterLimits() {}
@@ -32,7 +35,7 @@ public final class TighterLimits {
   public static List<Usage> between(ClusterSpec earlier, ClusterSpec later, ObjectNames names) {
     List<Usage> tighter = new ArrayList<>();
     for (Rack rack : later.racks()) {
-      // A new rack gets its records from all the old ones.
+      // A new rack gets its records from all the old racks.
       List<Usage> before =
           earlier.rack(rack.id()).map(List::of).orElse(earlier.racks()).stream()
               .flatMap(old -> ofOneRecord(earlier, old, earlier.size(), names))

@@ -29,9 +29,9 @@ import java.util.SortedMap;
  * Whether the operator may stop a pod now. Such a stop is called a disruption.
  *
  * <p>The check has two phases, because Aerospike nodes need some seconds to notice a failure. When
- * the safety checks first pass, the operator records the disruption in the status. It may act when
- * they pass again after a delay, with the same cluster key (an ID that changes whenever a node
- * joins or leaves). {@code DisruptionPlanner} describes the protocol.
+ * the safety checks first pass, the operator records the disruption in the status. The operator may
+ * act when the checks pass again after a delay. The cluster key, an ID that changes whenever a node
+ * joins or leaves, must be the same both times. {@code DisruptionPlanner} describes the protocol.
  */
 public sealed interface DisruptionCheckResult {
   /** Both phases have passed. The disruption is already recorded in the status. */
@@ -113,7 +113,10 @@ public sealed interface DisruptionCheckResult {
         .orElse(recorded.startTime());
   }
 
-  /** The API server lists a pod in the PDB between admitting its eviction and deleting it. */
+  /**
+   * Returns whether a pod is about to be evicted. The API server lists such a pod in the PDB's
+   * status after it has admitted the eviction, until the pod is deleted.
+   */
   private static boolean hasAdmittedEviction(ObservedCluster observed) {
     return observed
         .object(observed.resource().names().disruptionBudget())

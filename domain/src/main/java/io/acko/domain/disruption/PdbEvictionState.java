@@ -20,7 +20,7 @@ import java.util.Optional;
 public enum PdbEvictionState {
   /** Evictions are allowed up to the limit in the spec. */
   ALLOWED,
-  /** Stability was observed once. The PDB keeps its previous value until it is confirmed. */
+  /** Stability was observed once. The PDB keeps its previous value until stability is confirmed. */
   UNDECIDED,
   /**
    * No evictions: a disruption is pending or running, data is migrating, or the state is unknown.

@@ -7,15 +7,15 @@ import java.time.Duration;
 import java.util.Comparator;
 
 /**
- * The waiting times of the operator that its settings can change.
+ * The operator's configurable waiting times.
  *
  * @param stabilityWindow how long the nodes must report the same cluster key before a pod is
- *     disrupted or the PDB allows evictions, with the default heartbeat settings. After a node has
- *     stopped, the others still report the old key for up to 2.9 s (measured on server 8.1.2), and
- *     a reading can be 2.1 s old.
- * @param scaleDownDelay how long a smaller size must stay in the spec before a pod is removed, if
- *     the size was raised shortly before. Two controllers that both set the size can flip it back
- *     and forth.
+ *     disrupted or the PDB allows evictions. The value is for the default heartbeat settings. After
+ *     a node has stopped, the others still report the old key for up to 2.9 s (measured on server
+ *     8.1.2), and a reading can be 2.1 s old.
+ * @param scaleDownDelay how long a smaller size must stay in the spec before a pod is removed. The
+ *     delay applies only if the size was raised shortly before. Two controllers that both set the
+ *     size can flip it back and forth.
  * @param pollInterval the usual time between two reconciles of a cluster that is changing
  */
 public record ReconcileDelays(
@@ -24,8 +24,9 @@ public record ReconcileDelays(
       new ReconcileDelays(Duration.ofSeconds(5), Duration.ofSeconds(15), Duration.ofSeconds(1));
 
   /**
-   * Returns the stability window of a cluster: longer by the time that its heartbeat settings add
-   * to noticing a failed node. During a change, some nodes still run with the applied spec.
+   * Returns the stability window of a cluster. If its heartbeat settings detect a failed node later
+   * than the defaults do, the window grows by that difference. The applied spec counts too, because
+   * some nodes still run with it during a change.
    */
   public Duration stabilityWindow(ClusterResource resource) {
     Duration slowest =

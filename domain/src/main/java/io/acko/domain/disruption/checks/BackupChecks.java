@@ -19,12 +19,13 @@ import java.util.stream.Stream;
  * Keeps backups and planned pod stops, such as a rolling restart, from overlapping. A restart waits
  * for a running backup, and a new backup waits for a restart (ADR 0084).
  *
- * <p>This only saves work. A backup that overlaps with a cluster change fails and is repeated.
+ * <p>These checks only avoid wasted work. A backup that overlaps with a cluster change fails and is
+ * repeated.
  */
 public final class BackupChecks {
   private BackupChecks() {}
 
-  /** Returns why the cluster does not allow a new attempt of a backup, if it does not. */
+  /** Returns why a new attempt of a backup must wait; empty if the attempt may start. */
   public static Optional<String> reasonToDelayBackup(ClusterResource cluster) {
     return BootstrapState.isUnfinished(cluster)
         ? Optional.of("the cluster's spec.bootstrap has not ended")
@@ -34,7 +35,7 @@ public final class BackupChecks {
   /**
    * Returns why a new attempt of a backup or restore must wait, if the operator is about to stop a
    * pod. A disruption that already waits for a backup goes before the next backup. Otherwise a
-   * series of backups could delay it forever.
+   * series of backups could delay the disruption forever.
    */
   public static Optional<String> reasonToDelayJob(ClusterResource cluster) {
     boolean waiting = cluster.status().problem(Reason.BACKUP_IN_PROGRESS).isPresent();

@@ -24,7 +24,10 @@ import java.util.TreeMap;
 public final class BrokenPodRefills {
   private BrokenPodRefills() {}
 
-  /** Returns the plan for a repair that has passed the safety checks, if it empties its pod. */
+  /**
+   * Returns the refill plan for a repair that has passed the safety checks. There is no plan if the
+   * repair is not a refill.
+   */
   public static Optional<RefillPlan> plan(SafetyContext context) {
     return context.effect().stops() == Effect.Stops.STORED_COPY
         ? Optional.of(new RefillPlan(emptied(context), !context.effect().skipsMigrations()))

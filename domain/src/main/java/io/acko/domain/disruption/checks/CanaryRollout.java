@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Pauses a rolling restart after its first pod until the user approves it.
+ * Pauses a rolling restart after its first pod until the user approves the rollout.
  *
  * <p>The approval annotation holds a hash of the desired revision, so it is valid for one rollout
  * only and needs no stored state. Reverting to the previously applied spec needs no approval.
@@ -90,7 +90,8 @@ public final class CanaryRollout {
   }
 
   /**
-   * Finds a ready, up-to-date pod in a rack whose desired revision differs from the applied one.
+   * Finds a ready, up-to-date pod in a rack whose desired revision differs from the applied
+   * revision.
    */
   private static Optional<String> first(SafetyContext context) {
     Optional<ClusterSpec> before = context.observed().resource().appliedSpec();

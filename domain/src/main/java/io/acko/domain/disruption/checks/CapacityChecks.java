@@ -33,7 +33,7 @@ public final class CapacityChecks {
   public static final String RECOUNTING =
       "the nodes are still freeing and counting what they held in the last migration";
 
-  /** Defragmentation frees the blocks of the partitions that a node has given back. */
+  /** The time allowed for a node to free the blocks of partitions that have migrated away. */
   private static final Duration DEFRAGMENTATION = Duration.ofMinutes(1);
 
   private static final Duration LONGEST_NSUP_WAIT = Duration.ofMinutes(15);
@@ -138,9 +138,9 @@ public final class CapacityChecks {
   }
 
   /**
-   * If the forecast relies on a {@link MigrationHold}, checks that every pod has the annotation for
-   * it. All pods need the annotation, because the pod that leaves begins the hold and the other
-   * pods end it.
+   * If the forecast relies on a {@link MigrationHold}, checks that every pod has the annotation
+   * that enables the hold. All pods need the annotation, because the pod that leaves begins the
+   * hold and the other pods end it.
    */
   static List<String> checkHoldPrepared(SafetyContext context, Reading<List<Assessment>> forecast) {
     if (forecast.known().orElse(List.of()).stream().noneMatch(Assessment::isHeld)) {
@@ -191,8 +191,9 @@ public final class CapacityChecks {
   }
 
   /**
-   * Returns whether a scale-down will remove this pod and all targets. The pod may then be full. A
-   * separate check verifies that the other nodes have room for the data of a removed pod.
+   * Returns whether a scale-down will remove this pod and all targets. In that case, the pod does
+   * not block the disruption even if it is full. A separate check verifies that the other nodes
+   * have room for the data of a removed pod.
    */
   private static boolean isLeaving(SafetyContext context, String pod) {
     List<String> surplus =

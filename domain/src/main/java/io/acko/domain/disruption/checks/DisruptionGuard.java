@@ -12,13 +12,13 @@ import java.util.Set;
  * scale-down or hibernation) is safe and may start now. Its inputs are one observation of the
  * cluster and the history in the status.
  *
- * <p>One observation is not enough to act on: {@code DisruptionCheckResult} requires two, some
- * seconds apart.
+ * <p>One observation is not enough to act on: {@code DisruptionCheckResult} requires two
+ * observations, some seconds apart.
  */
 public final class DisruptionGuard {
   private DisruptionGuard() {}
 
-  /** Judges what the request would do by the {@link Invariants} and the {@link Scheduling}. */
+  /** Runs the checks that {@link Invariants} and {@link Scheduling} select for the request. */
   public static SafetyResult check(SafetyContext cluster, DisruptionRequest request) {
     return check(cluster.with(Effect.of(request, cluster)));
   }
@@ -38,8 +38,8 @@ public final class DisruptionGuard {
   }
 
   /**
-   * Returns the cluster key if the cluster is stable. It stops at the first failed check.
-   * Migrations do not count if the effect of the context skips them.
+   * Returns the cluster key if the cluster is stable. It stops at the first failed check. Running
+   * migrations are ignored if {@link Effect#skipsMigrations} is set in the context.
    */
   public static Optional<String> stableKey(SafetyContext cluster) {
     Set<SafetyCheck> checks = Invariants.requiredFor(Effect.NONE);
@@ -52,7 +52,8 @@ public final class DisruptionGuard {
   }
 
   /**
-   * Judges an eviction from a cluster that is known to be stable, without repeating those checks.
+   * Checks a pod eviction from a cluster that is known to be stable. The stability checks are not
+   * repeated.
    */
   static SafetyResult checkEviction(SafetyContext context) {
     Set<SafetyCheck> checks = Invariants.requiredFor(context.effect());

@@ -122,8 +122,8 @@ public final class EvictionChecks {
 
   /**
    * Refuses the eviction of a cluster's only pod if its PVC is being deleted, because the
-   * persistent records would be lost. Otherwise that pod may be evicted although it has the only
-   * copy, or a drain could never finish.
+   * persistent records would be lost. In all other cases that pod may be evicted, although it has
+   * the only copy. A refusal would block every drain of its Kubernetes node.
    */
   private Optional<FailedSafetyCheck> deletedPvcOfSingleNode(String pod) {
     List<Pvc> deleted = ClusterPvcs.of(context.observed()).beingDeleted(pod);
@@ -170,8 +170,8 @@ public final class EvictionChecks {
   }
 
   /**
-   * Returns whether some pods are broken, and all others are Ready, stable without them and hold
-   * every record.
+   * Returns whether there are broken pods that may be evicted. All other pods must be Ready, form a
+   * stable cluster, and together hold every record.
    */
   public boolean allowsEvictingBrokenPods() {
     List<String> broken =

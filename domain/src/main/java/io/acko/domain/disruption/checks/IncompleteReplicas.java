@@ -32,7 +32,9 @@ public final class IncompleteReplicas {
 
   private IncompleteReplicas() {}
 
-  /** Lists the pods that are out of blocks, and drops those that were replaced. */
+  /**
+   * Records the pods that have no free storage blocks. A pod stays recorded until it is replaced.
+   */
   public static DisruptionState track(DisruptionState state, SafetyContext context) {
     SortedMap<String, List<Uid>> listed = new TreeMap<>();
     Stream.concat(state.outOfBlocks().keySet().stream(), NamespaceFacts.names(context).stream())

@@ -27,7 +27,10 @@ public final class IneffectiveRestarts {
 
   private IneffectiveRestarts() {}
 
-  /** Records outdated replacements, until the pod is up to date or the template changes. */
+  /**
+   * Records each pod that is still outdated after its restart. The entry stays until the pod is up
+   * to date or the pod template changes.
+   */
   public static DisruptionState track(DisruptionState state, SafetyContext context) {
     TreeMap<String, String> all = new TreeMap<>(state.ineffectiveRestarts());
     all.values().removeIf(name -> isResolved(context, name));
@@ -42,7 +45,10 @@ public final class IneffectiveRestarts {
     return state.withIneffectiveRestarts(all);
   }
 
-  /** Blocks a further restart, unless there is another reason for it. */
+  /**
+   * Blocks another restart of a pod whose restarts had no effect, unless the pod must restart for a
+   * different reason.
+   */
   static List<String> check(SafetyContext context) {
     return context
         .targetPods()

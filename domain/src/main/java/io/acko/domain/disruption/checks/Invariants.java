@@ -73,7 +73,9 @@ final class Invariants {
     this.effect = effect;
   }
 
-  /** Returns the checks that must pass. Those of {@link Effect#NONE} define a stable cluster. */
+  /**
+   * Returns the checks that must pass. The checks for {@link Effect#NONE} define a stable cluster.
+   */
   static Set<SafetyCheck> requiredFor(Effect effect) {
     Invariants all = new Invariants(effect);
     all.evidence();
@@ -85,7 +87,10 @@ final class Invariants {
     return all.required;
   }
 
-  /** The facts are known, from every node. {@code DisruptionCheckResult} adds a second reading. */
+  /**
+   * Every node has reported the facts that the decision needs. {@code DisruptionCheckResult} adds a
+   * second reading.
+   */
   private void evidence() {
     if (isByOperator()) {
       require(GENERATION_OBSERVED, STATEFULSETS_OBSERVED);
@@ -107,7 +112,10 @@ final class Invariants {
     }
   }
 
-  /** The cluster has recovered from every earlier disruption, unless this one repairs it. */
+  /**
+   * The cluster has recovered from every earlier disruption. A disruption that repairs the cluster
+   * is an exception.
+   */
   private void oneAtATime() {
     if (!effect.reliesOnCluster()) {
       return;

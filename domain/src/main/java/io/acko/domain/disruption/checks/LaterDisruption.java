@@ -66,13 +66,13 @@ public final class LaterDisruption {
 
   /**
    * Returns whether the disruption needs a capacity check. The repair of a pod that is down needs
-   * none.
+   * no such check.
    */
   public boolean needsRoom() {
     return Invariants.requiredFor(context.effect()).contains(SafetyCheck.ENOUGH_CAPACITY);
   }
 
-  /** Returns the forecasts in which writes stop, and for which the operator does not wait. */
+  /** Returns the forecasts that predict stop-writes but do not block the disruption. */
   public List<Assessment> acceptedStopWrites() {
     return assessments.stream()
         .filter(step -> needsRoom() && !step.breaches(Limit.Outcome.STOPS_WRITES).isEmpty())

@@ -39,9 +39,10 @@ public final class LostPodChecks {
   }
 
   /**
-   * Returns when the pod may be replaced; empty if the start of the outage is unknown. The latest
-   * known time counts, so that neither a wrong clock on an unreachable node nor an earlier failure
-   * of its server shortens the wait. The time at which a Node was deleted is not known.
+   * Returns when the pod may be replaced; empty if the start of the outage is unknown. Several
+   * timestamps can indicate that start, and the latest is used. The wait is thus not shortened by a
+   * wrong clock on the unreachable Kubernetes node, or by an earlier failure of the server. The
+   * time at which a Node was deleted is not known.
    */
   public static Optional<Instant> dueAt(
       ObservedCluster observed, PersistedOperatorState state, NodeOutage outage) {
@@ -77,8 +78,8 @@ public final class LostPodChecks {
 
   /**
    * Checks that the server of the lost pod has left the cluster. A kubelet can be cut off while its
-   * server runs. That server may hold writes that no other node has, and it would keep the
-   * replacement, which has the same node ID, out of the cluster.
+   * server runs. That server may hold writes that no other node has. It would also keep its
+   * replacement out of the cluster, because both have the same node ID.
    */
   static List<String> checkServerGone(SafetyContext context) {
     String pod = context.targets().getFirst();

@@ -92,7 +92,10 @@ final class MembershipChecks {
     return failures.isEmpty() ? duplicateIds(context) : failures;
   }
 
-  /** The pods have unique IDs here, so a reported duplicate belongs to a foreign node. */
+  /**
+   * Reports the duplicate node IDs that the servers detect. The caller has checked that the pods
+   * have unique IDs, so a reported duplicate belongs to a foreign node.
+   */
   private static List<String> duplicateIds(SafetyContext context) {
     return each(
         context,

@@ -78,9 +78,9 @@ final class NamespaceHealthChecks {
   }
 
   /**
-   * Nodes with different replication factors stop migrating until the factors are equal and one
-   * node has left (server 8.1.2). Running nodes must therefore get a new factor before any pod
-   * starts with it.
+   * Fails while a running node lacks the desired replication factor. Nodes with different factors
+   * stop migrating until the factors are equal and one node has left (server 8.1.2). Running nodes
+   * must therefore get a new factor before any pod starts with it.
    */
   static List<String> checkReplicationFactorUnchanged(SafetyContext context) {
     List<String> failures = new ArrayList<>();
@@ -104,7 +104,7 @@ final class NamespaceHealthChecks {
 
   /**
    * Fails if a node does not report whether it has stopped writes, or has stopped them because of
-   * clock skew. More room fixes neither, so {@link CapacityChecks#checkNoStopWrites} always
+   * clock skew. More room fixes neither problem, so {@link CapacityChecks#checkNoStopWrites} always
    * includes these failures.
    */
   static List<String> checkStopWritesKnown(SafetyContext context) {
@@ -121,7 +121,10 @@ final class NamespaceHealthChecks {
     return failures;
   }
 
-  /** The only replica may be stopped if it returns with its data: that is downtime, not loss. */
+  /**
+   * Checks that every record keeps a replica. A pod with the only replica may be stopped if the pod
+   * returns with its data, because that causes downtime but no loss.
+   */
   static List<String> checkReplicaAvailable(SafetyContext context) {
     List<String> failures =
         tooFew(context, NamespaceFacts.names(context), ObservedNamespace::replicationFactor);
@@ -150,7 +153,10 @@ final class NamespaceHealthChecks {
     return risks.isEmpty() ? List.of() : context.dataLossOverride().failures(risks);
   }
 
-  /** When all pods stop together, no replica survives unless it is on a PVC. */
+  /**
+   * Checks that the records survive a hibernation. When all pods stop together, no replica survives
+   * unless it is on a PVC.
+   */
   static List<String> checkPersisted(SafetyContext context) {
     SortedMap<String, String> risks = new TreeMap<>();
     // A running pod delays the deletion of its PVC only until it stops.

@@ -46,8 +46,8 @@ public final class NodeLossChecks {
   }
 
   /**
-   * Returns the reason if the targets and the nodes that have left since the cluster was last
-   * stable may have held all replicas of a record.
+   * Returns a message if the lost nodes may together have held all replicas of a record. The
+   * targets count as lost, and so does every node that has left since the cluster was last stable.
    */
   static Optional<String> tooManyLost(SafetyContext context, String namespace) {
     DisruptionState history = context.operatorState().disruption();
@@ -75,7 +75,10 @@ public final class NodeLossChecks {
             .anyMatch(name -> tooManyLost(context, name).isPresent());
   }
 
-  /** A pod is unhealthy if it is not ready, or if it is ready but has left the cluster. */
+  /**
+   * Fails if the pod to repair is healthy. A pod is unhealthy if it is not ready, or if it is ready
+   * but has left the cluster.
+   */
   static List<String> checkTargetUnhealthy(SafetyContext context) {
     return context.targets().stream()
         .filter(name -> isHealthyMember(context, name))
@@ -131,8 +134,8 @@ public final class NodeLossChecks {
   }
 
   /**
-   * Returns a failure for each stopped pod whose departure the other nodes have not noticed, given
-   * that the cluster key is unchanged.
+   * Returns a failure for each stopped pod whose departure the other nodes have not noticed. The
+   * caller has checked that the cluster key is unchanged.
    *
    * <p>There is one exception: the old pod was unready, and its replacement is ready. Removing an
    * unready pod does not change the key. The replacement must then have joined before the key was
@@ -253,8 +256,9 @@ public final class NodeLossChecks {
   }
 
   /**
-   * Clients can write to a server that runs apart from the cluster, as in a network partition.
-   * Those records exist nowhere else, and a restart loses them unless they are stored on a PVC.
+   * Fails if an isolated target may hold records that its restart would lose. Clients can write to
+   * a server that runs apart from the cluster, as in a network partition. Those records exist
+   * nowhere else, and a restart loses them unless they are stored on a PVC.
    */
   static List<String> checkIsolatedNodeEmpty(SafetyContext context) {
     ObservedCluster observed = context.observed();
@@ -278,7 +282,8 @@ public final class NodeLossChecks {
 
   /**
    * Returns why the server may serve clients on its own. A server that refuses the connection, as
-   * it does while it loads its records, serves no client. A timeout does not prove that.
+   * it does while it loads its records, serves no client. A server whose query times out may still
+   * serve clients.
    */
   private static Optional<String> separation(SafetyContext context, String pod) {
     if (context.facts(pod).membership() == PodFacts.Membership.ISOLATED) {

@@ -41,9 +41,10 @@ public final class PlannedRefills {
   private PlannedRefills() {}
 
   /**
-   * Returns whether a pod that is due for a refill is unready only because it has just started. It
-   * must not be replaced as a broken pod, which would skip the refill. It has received records
-   * already, and would bring back any that clients have deleted since.
+   * Returns whether a pod that is due for a refill is unready only because it has just started.
+   * Such a pod must not be replaced as broken, because that would skip the refill. The pod has
+   * already received records. Without a refill, it would bring back the records that clients have
+   * deleted since.
    */
   public static boolean isStarting(
       ObservedCluster observed, PersistedOperatorState state, ObservedPod pod) {
@@ -66,7 +67,8 @@ public final class PlannedRefills {
 
   /**
    * Returns whether a pod awaits its refill or a restart with refill. The answer is the same for a
-   * whole rolling restart, so that the ConfigMaps have it before the first pod is deleted.
+   * whole rolling restart, so that the ConfigMaps are prepared for refills before the first pod is
+   * deleted.
    */
   public static boolean isDue(ObservedCluster observed, PersistedOperatorState state) {
     ClusterResource resource = observed.resource();
@@ -117,8 +119,8 @@ public final class PlannedRefills {
   }
 
   /**
-   * Returns whether the other nodes allow a refill, or the user accepts the risk: with too few of
-   * them, one crash during the refill would make records read as absent.
+   * Returns whether the other nodes allow a refill, or the user accepts the risk. With too few
+   * other nodes, one crash during the refill would make records read as absent.
    */
   static boolean mayEmpty(SafetyContext context, String namespace) {
     return allowsRefill(context, namespace) || context.dataLossOverride().covers(namespace);
@@ -143,7 +145,10 @@ public final class PlannedRefills {
         .toList();
   }
 
-  /** Returns whether a node has the namespace, and all that do report a factor of at least 2. */
+  /**
+   * Returns whether every node with this namespace reports a replication factor of at least 2;
+   * false if no node has the namespace.
+   */
   public static boolean isReplicated(
       List<AerospikeNodeInfo> nodes,
       String namespace,

@@ -247,9 +247,9 @@ final class PodChecks {
   }
 
   /**
-   * Stops a rolling restart or the replacement of a rack at a pod that is not Ready because of a
-   * container other than the server. Outdated pods do not count, because the restart may fix them.
-   * Unready pods that need a restart for another reason do not block each other.
+   * Pauses a rolling restart or the replacement of a rack while an up-to-date pod is not Ready, for
+   * example because its sidecar fails. Outdated pods do not count, because the restart may fix
+   * them. Unready pods that need a restart for another reason do not block each other.
    */
   static List<String> checkUpdatedPodsReady(SafetyContext context) {
     boolean stopsUnreadyPod = context.targetPods().noneMatch(ObservedPod::ready);

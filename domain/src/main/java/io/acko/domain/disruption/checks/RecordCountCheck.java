@@ -26,12 +26,18 @@ import java.util.SortedMap;
  * and truncated records are not counted at all.
  */
 public final class RecordCountCheck {
-  /** Allows for inexact counts. Losing two nodes loses at least 3.6% of the records. */
+  /**
+   * The fraction of the records that may be missing without a report, because counts are inexact.
+   * Losing two nodes loses at least 3.6% of the records.
+   */
   private static final double TOLERATED_FRACTION = 0.01;
 
   private static final long TOLERATED_COUNT = 10;
 
-  /** Another replica of the operator, with another clock, may have observed the loss. */
+  /**
+   * A tolerance for the recorded time of a loss. Another operator pod, with a different clock, may
+   * have recorded that time.
+   */
   private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
   private RecordCountCheck() {}
@@ -75,9 +81,9 @@ public final class RecordCountCheck {
 
   /**
    * Returns whether anything besides the record count points to a loss. One sign is an ignored pod,
-   * which may have shared all replicas of a record with the removed pod. Another is a loss in the
-   * status, unless it happened before the records were counted. The third is that a node may have
-   * created empty partitions.
+   * which may have shared all replicas of a record with the removed pod. The second sign is a loss
+   * in the status, unless that loss happened before the records were counted. The third sign is
+   * that a node may have created empty partitions.
    */
   private static boolean mayHaveLostAllReplicas(
       SafetyContext context, String name, Instant countedAt) {

@@ -28,8 +28,8 @@ public enum SafetyCheck {
   IN_MAINTENANCE_WINDOW(Reason.OUTSIDE_MAINTENANCE_WINDOW, Scheduling::maintenance),
   /**
    * Only one disruption runs in the cluster at a time. A repair is exempt, because the running
-   * disruption may depend on it; it requires all other pods to be ready and counts earlier node
-   * losses instead.
+   * disruption may need the repair to finish. Instead, a repair requires all other pods to be
+   * ready, and counts earlier node losses.
    */
   NO_OTHER_DISRUPTION(Reason.DISRUPTION_IN_PROGRESS, TimingChecks::checkNoOtherDisruption),
   /** The StatefulSet controller has observed the current pod template and replica count. */
@@ -44,7 +44,10 @@ public enum SafetyCheck {
    * a different Kubernetes node.
    */
   TARGET_OUTDATED(Reason.POD_UP_TO_DATE, PodChecks::checkTargetOutdated),
-  /** A healthy member needs a rolling restart with its checks, not a repair. */
+  /**
+   * The pod to repair is unhealthy. A healthy member needs a rolling restart with its checks, not a
+   * repair.
+   */
   TARGET_UNHEALTHY(Reason.POD_HEALTHY, NodeLossChecks::checkTargetUnhealthy),
   /** It is known whether the target's server container is running. */
   STATE_KNOWN(Reason.POD_STATE_UNKNOWN, PodChecks::stateKnown),
@@ -79,13 +82,16 @@ public enum SafetyCheck {
   INTEGRITY(Reason.CLUSTER_INTEGRITY, MembershipChecks::integrity),
   /** Every node is a member of a cluster. */
   MEMBERSHIP(Reason.SERVER_NOT_MEMBER, MembershipChecks::membership),
-  /** The rebalance after the last cluster change has run. Before it, migration counters read 0. */
+  /**
+   * The rebalance after the last cluster change has run. Until the rebalance, migration counters
+   * read 0.
+   */
   REBALANCED(Reason.REBALANCE_PENDING, MembershipChecks::rebalanced),
   /** No migrations are pending. */
   NO_MIGRATIONS(Reason.PARTITIONS_MIGRATING, MembershipChecks::migrations),
   /** All nodes report the same cluster key. */
   SAME_CLUSTER_KEY(Reason.CLUSTER_KEY_MISMATCH, MembershipChecks::checkSameKey),
-  /** {@code cluster-stable} returns that key on every node. */
+  /** {@code cluster-stable} returns the same cluster key on every node. */
   STABLE(Reason.CLUSTER_UNSTABLE, MembershipChecks::stable),
   /** The cluster key has changed since a node left. Responses with the old key are stale. */
   KEY_CHANGED(Reason.CLUSTER_KEY_UNCHANGED, NodeLossChecks::keyChanged),
@@ -119,7 +125,7 @@ public enum SafetyCheck {
 
   /** The pods that need no restart are Ready with all their containers. */
   UPDATED_PODS_READY(Reason.UPDATED_POD_NOT_READY, PodChecks::checkUpdatedPodsReady),
-  /** The user has approved the canary pod, if one is required. */
+  /** The user has approved the canary pod, if the spec requires an approval. */
   CANARY_APPROVED(Reason.AWAITING_CANARY_APPROVAL, CanaryRollout::checkApproved),
   /** The cluster has been stable before, so later node losses are known. */
   LOSS_HISTORY_KNOWN(Reason.NODE_HISTORY_UNKNOWN, NodeLossChecks::checkHistoryKnown),
@@ -128,7 +134,7 @@ public enum SafetyCheck {
       Reason.TOO_MANY_NODES_LOST, NamespaceHealthChecks::checkNodeLosses),
   /**
    * The number of nodes lost since the cluster was last stable is below the number of replicas that
-   * it had then.
+   * each record had at that time.
    */
   WAS_REPLICATED(Reason.RECORDS_ON_LOST_NODE, LostPodChecks::checkWasReplicated),
   /** A target that formed a separate cluster holds no data that a restart would lose. */
@@ -149,8 +155,9 @@ public enum SafetyCheck {
   /** Record counts are known, so that they can be compared after the scale-down. */
   RECORDS_COUNTED(Reason.RECORD_COUNT_UNKNOWN, NamespaceHealthChecks::checkRecordCountsKnown),
   /**
-   * No backup or restore is running, unless it has passed its deadline. This check is last, so that
-   * its reason is reported, and delays further backups, only if nothing else blocks.
+   * No backup or restore is running, unless it has passed its deadline. This check is last, so its
+   * reason is reported only if nothing else blocks. That matters because the reported reason delays
+   * new backups.
    */
   NO_BACKUP_RUNNING(Reason.BACKUP_IN_PROGRESS, BackupChecks::checkNoneRunning);
 
@@ -180,7 +187,10 @@ public enum SafetyCheck {
     return reason;
   }
 
-  /** Runs the checks in their order. They share one forecast, which costs more than all of them. */
+  /**
+   * Runs the checks in their order. They share one forecast, because a forecast takes longer to
+   * compute than all the checks.
+   */
   static List<FailedSafetyCheck> runAll(Set<SafetyCheck> checks, SafetyContext context) {
     Reading<List<Assessment>> forecast =
         forecast(context, checks.stream().anyMatch(check -> check.needsForecast));

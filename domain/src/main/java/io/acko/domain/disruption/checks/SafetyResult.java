@@ -8,7 +8,8 @@ public sealed interface SafetyResult {
   /**
    * All checks passed.
    *
-   * @param clusterKey the key that all nodes reported; empty if the effect needs no reading
+   * @param clusterKey the key that all nodes reported; empty if the disruption does not depend on
+   *     the state of the other nodes
    */
   record Safe(String clusterKey) implements SafetyResult {}
 

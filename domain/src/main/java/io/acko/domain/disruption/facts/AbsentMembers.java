@@ -17,10 +17,11 @@ import java.util.stream.Stream;
  */
 public record AbsentMembers(List<String> pods, List<String> remaining, int formerSize) {
   /**
-   * Compares the cluster with the last stable one, or with the StatefulSets if the status was lost.
+   * Finds the absent members by comparing the present members with the last stable cluster. If the
+   * status was lost, the StatefulSets give the former members.
    *
-   * @return empty if no member is absent, or if the nodes do not prove which members are, because
-   *     they are split or one of them does not respond
+   * @return empty if no member is absent. Also empty if the absent members are unknown, because the
+   *     cluster is split or a member does not respond
    */
   public static Optional<AbsentMembers> of(SafetyContext context) {
     List<FormedCluster> clusters = FormedCluster.allOf(context.observed());

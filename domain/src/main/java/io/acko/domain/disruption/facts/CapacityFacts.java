@@ -28,20 +28,23 @@ import java.util.stream.Stream;
  * Makes the capacity forecasts for a disruption or for an edit of the spec.
  *
  * <p>A forecast predicts how full each Aerospike node will be, and one action can need several. A
- * restart, for example, needs one for the time in which the other nodes store the pod's records,
- * and one for the pod's start with the new settings.
+ * restart, for example, needs one forecast for the time in which the other nodes store the pod's
+ * records, and another for the pod's start with the new settings.
  */
 public final class CapacityFacts {
   /**
-   * Once the PDB refuses drains, they are allowed again only if 2% more data would fit. Otherwise
-   * small changes of the usage would toggle the PDB.
+   * Once the PDB refuses pod evictions, the evictions are allowed again only if 2% more data would
+   * fit. Otherwise small changes of the usage would toggle the PDB.
    */
   private static final double HYSTERESIS = 1.02;
 
   private final SafetyContext context;
   private final ClusterCapacity cluster;
 
-  /** Uses the given capacity, which may be that after earlier steps of a change. */
+  /**
+   * Uses the given capacity, which may be a prediction for the time after earlier steps of a
+   * change.
+   */
   public CapacityFacts(SafetyContext context, ClusterCapacity cluster) {
     this.context = context;
     this.cluster =
@@ -50,7 +53,7 @@ public final class CapacityFacts {
             : cluster;
   }
 
-  /** Measures the members. Evictions that the user accepts are left out. */
+  /** Measures the members. Record evictions that the user accepts are left out. */
   public static Reading<CapacityFacts> of(SafetyContext context) {
     DataLossOverride consent = context.dataLossOverride();
     return ClusterCapacity.of(context.observed(), context.members(), context.now())
@@ -134,7 +137,7 @@ public final class CapacityFacts {
 
   /**
    * Returns whether these pods may start with empty storage, to be refilled by the other nodes. The
-   * other nodes must number at least the replication factor. They must also have room for all
+   * number of other nodes must be at least the replication factor. They must also have room for all
    * replicas, unless a {@link MigrationHold} applies. During a hold, some records have only one
    * running copy with or without a refill.
    */
@@ -156,8 +159,9 @@ public final class CapacityFacts {
   }
 
   /**
-   * Returns the forecast for the sizes and limits of each edited rack. A rack is compared with its
-   * own pods, and a new one with those whose records it will get.
+   * Returns the forecast for the sizes and limits of each edited rack. The limits of an existing
+   * rack are checked against its own pods. The limits of a new rack are checked against all
+   * members, because it will get their records.
    */
   public List<Assessment> ofLimits() {
     Stream<Assessment> withCopy =

@@ -26,7 +26,8 @@ import java.util.stream.Collectors;
  *
  * @param value the annotation; empty if it is not set
  * @param changeId the ID of the current change
- * @param caches {@code spec.lifecycle.cacheNamespaces}, which are covered in every change
+ * @param caches {@code spec.lifecycle.cacheNamespaces}, the namespaces that may lose data in every
+ *     change
  */
 public record DataLossOverride(
     ClusterKey cluster, String value, String changeId, List<String> caches) {
@@ -76,7 +77,9 @@ public record DataLossOverride(
         .toList();
   }
 
-  /** Returns the annotation of a whole object; empty if it is not set. */
+  /**
+   * Reads the annotation from the JSON of an AerospikeCluster; empty if the annotation is not set.
+   */
   public static String valueIn(JsonObject object) {
     return object.text("metadata", "annotations", ANNOTATION).orElse("");
   }
@@ -110,7 +113,9 @@ public record DataLossOverride(
     return hintToAccept("the data loss", namespaces);
   }
 
-  /** The same for a change that loses no record, but makes these namespaces reject writes. */
+  /**
+   * Like {@link #hint}, for a change that loses no record but makes these namespaces reject writes.
+   */
   public String stopWritesHint(Collection<String> namespaces) {
     return hintToAccept("that writes stop", namespaces);
   }
@@ -123,7 +128,12 @@ public record DataLossOverride(
     return "to accept " + outcome + ignored + ", run: " + command(namespaces);
   }
 
-  /** Returns one failure for the namespaces that are not covered, given the risk of each. */
+  /**
+   * Returns one message that lists the risks that the user has not accepted; empty if all are
+   * accepted.
+   *
+   * @param risks a description of the possible loss, by namespace
+   */
   public List<String> failures(Map<String, String> risks) {
     List<String> names = risks.keySet().stream().filter(name -> !covers(name)).toList();
     return names.isEmpty()

@@ -51,7 +51,10 @@ public final class DeferredFactors {
     return kept.isEmpty() || hasPodsToStop(context) ? kept : Collections.emptySortedMap();
   }
 
-  /** The lowest factor counts, so that a reduction that has begun is finished. */
+  /**
+   * Returns the present replication factor of a namespace. If the nodes and ConfigMaps disagree,
+   * the lowest factor is used, so that the operator finishes a reduction that has begun.
+   */
   private static int presentFactor(SafetyContext context, String name) {
     ObservedCluster observed = context.observed();
     List<Integer> factors = new ArrayList<>();

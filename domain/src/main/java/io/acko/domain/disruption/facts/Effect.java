@@ -13,9 +13,9 @@ import java.util.List;
  * same effect therefore get the same checks, whatever their reasons are.
  *
  * @param pods the pods that stop while the others keep running; empty if all stop together
- * @param skipsMigrations whether the disruption may start during migrations. That is so if they
- *     cannot finish without the disruption (see {@link StalledMigrations}), or if the pod's volume
- *     is already gone
+ * @param skipsMigrations whether the disruption may start during migrations. That is so if the
+ *     migrations cannot finish without the disruption (see {@link StalledMigrations}), or if the
+ *     pod's volume is already gone
  */
 public record Effect(List<String> pods, Stops stops, Returns returns, boolean skipsMigrations) {
   /** No pod stops. */
@@ -34,19 +34,25 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean sk
     LOST_POD,
     /** The stored records of a server that cannot start, which a refill empties. */
     STORED_COPY,
-    /** Nothing: there are no records, they stay on their volumes, or the user gives them up. */
+    /**
+     * The cluster loses nothing that needs protection: the pods have no records, the records stay
+     * on their volumes, or the user accepts their loss.
+     */
     NOTHING
   }
 
   /** Whether the pods return, and with which storage. {@link RestartDataLoss} has the details. */
   public enum Returns {
-    /** With their volumes, except those that the spec says to empty or to replace. */
+    /**
+     * The pods return with their volumes, except the volumes that the spec says to empty or to
+     * replace.
+     */
     AS_SPECIFIED,
-    /** With all their volumes, as after an eviction. */
+    /** The pods return with all their volumes, as after an eviction. */
     WITH_VOLUMES,
-    /** Together and with their PVCs, when the hibernation ends. */
+    /** The pods return together, with their PVCs, when the hibernation ends. */
     ON_RESUME,
-    /** They and their storage are gone. */
+    /** The pods and their storage are gone. */
     NEVER
   }
 
@@ -84,9 +90,10 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean sk
   }
 
   /**
-   * A repair normally waits until the other nodes have copied the records of the broken pod, so
-   * that its storage is still there if one of them fails meanwhile. The wait has no purpose if that
-   * storage is gone, and it would never end if the nodes have no room for the copy.
+   * Returns the effect of a repair. A repair normally waits until the other nodes have copied the
+   * records of the broken pod. If another node fails meanwhile, the broken pod's storage is then
+   * still there. The wait is skipped if that storage is already gone. It is also skipped if the
+   * nodes have no room for the copy, because the wait would never end.
    */
   private static Effect repair(String pod, Stops stops, SafetyContext cluster) {
     boolean skipsMigrations =
@@ -143,8 +150,7 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean sk
   }
 
   /**
-   * Returns whether this disruption fixes a fault, so that the cluster may not become stable
-   * without it.
+   * Returns whether this disruption fixes a fault that may keep the cluster from becoming stable.
    */
   public boolean repairs() {
     return replacesBrokenPod() || endsStall();

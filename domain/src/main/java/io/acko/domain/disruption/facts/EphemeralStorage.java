@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 /**
  * Finds emptyDir volumes that hold Aerospike data.
  *
- * <p>A volume that no namespace uses, such as a work directory, holds none. A pod may run with the
- * current spec or the last applied one, so both are checked.
+ * <p>A volume that no namespace uses, such as a work directory, holds no Aerospike data. A pod may
+ * run with the current spec or the last applied spec, so both specs are checked.
  */
 public final class EphemeralStorage {
   private EphemeralStorage() {}

@@ -18,9 +18,9 @@ import java.util.function.Predicate;
 /**
  * Detects Aerospike nodes that interfere with the cluster but are not its pods.
  *
- * <p>Any server that reaches the heartbeat port with the same cluster name is admitted, and one
- * that has the node ID of a member turns that member into an orphan (server 8.1.2). The operator
- * cannot remove them, so it reports them and blocks all disruptions.
+ * <p>Any server that reaches the heartbeat port with the same cluster name is admitted. If that
+ * server has the node ID of a member, the member is excluded from the cluster (server 8.1.2). The
+ * operator cannot remove foreign nodes, so it reports them and blocks all disruptions.
  */
 public final class ForeignNodes {
   /** Describes a duplicate node ID and its remedy. */
@@ -28,7 +28,10 @@ public final class ForeignNodes {
       "two Aerospike nodes with the same node-id, so neither can join; stop the one"
           + " that is not a pod of this cluster, or change its node-id or cluster-name";
 
-  /** A removed member is still counted during its shutdown and for some seconds afterwards. */
+  /**
+   * How long a removed pod counts as a possible member. A removed member is still counted during
+   * its shutdown and for some seconds afterwards.
+   */
   private static final Duration REMOVAL_GRACE = Duration.ofMinutes(2);
 
   private ForeignNodes() {}
@@ -51,7 +54,7 @@ public final class ForeignNodes {
 
   /**
    * Counts the pods whose server may be a member. A pod that the cache does not show yet counts,
-   * and so does one that has just left.
+   * and so does a pod that has just left.
    */
   private static int possibleMembers(ObservedCluster observed, DisruptionState state, Instant now) {
     TreeSet<String> pods = new TreeSet<>(RackTopology.of(observed).pods());
@@ -72,7 +75,10 @@ public final class ForeignNodes {
     return pods.size();
   }
 
-  /** A new pod has its predecessor's node ID at another address, which looks like a duplicate. */
+  /**
+   * Returns whether a pod was replaced recently. The new pod has its predecessor's node ID at
+   * another address, which looks like a duplicate.
+   */
   private static boolean wasPodJustReplaced(
       ObservedCluster observed, DisruptionState state, Instant now) {
     return state.lostNodes().entrySet().stream()

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 
 /**
  * Aerospike nodes that report the same cluster key and have rebalanced under it, so that they serve
- * clients. Normally there is one such cluster. A network partition can cause several, and there is
- * none while fewer nodes run than {@code min-cluster-size} requires.
+ * clients. Normally there is one such cluster. A network partition can cause several clusters.
+ * There is no cluster while fewer nodes run than {@code min-cluster-size} requires.
  *
  * @param nodes the members that have responded to the operator, by pod name
  */
@@ -52,8 +52,9 @@ public record FormedCluster(String key, SortedMap<String, AerospikeNodeInfo> nod
   }
 
   /**
-   * The node's counter reads 0 for some milliseconds after a cluster change (server 8.1.2). The
-   * counters of its namespaces come from a later request, and serve as the second reading.
+   * Returns whether the node has no migrations left. The node's migration counter reads 0 for some
+   * milliseconds after a cluster change (server 8.1.2). The counters of its namespaces come from a
+   * later request, and serve as the second reading.
    */
   private static boolean isIdle(AerospikeNodeInfo node) {
     return node.membership().integrity().is(true)

@@ -40,8 +40,9 @@ public final class FullNodes {
     }
 
     /**
-     * The server updates {@code stop_writes} every 10 s, so the flag may not yet show what the last
-     * migrations added to memory. The forecast covers the storage limits.
+     * Returns whether the namespace is full or has reached a memory limit. Memory is checked
+     * separately: the server updates {@code stop_writes} every 10 s, so the flag may not yet show
+     * what the last migrations added to memory. The forecast covers the storage limits.
      */
     boolean isFull() {
       return namespace.isFull()
@@ -51,7 +52,8 @@ public final class FullNodes {
 
     /**
      * Describes the node's state for a message. A node without free blocks may still accept client
-     * writes into partly filled blocks, but migrations fill those and then stall (server 8.1.2).
+     * writes into partly filled blocks, but migrations fill those blocks and then stall (server
+     * 8.1.2).
      */
     public String state() {
       return isOutOfBlocks() && !namespace.stopWrites().is(true)
@@ -59,7 +61,7 @@ public final class FullNodes {
           : " is in stop-writes";
     }
 
-    /** Returns what adds room, as an instruction. */
+    /** Returns advice for the user on how to add room. */
     public String remedy() {
       return BreachedLimit.of(storage(), info.host())
           .map(BreachedLimit::remedy)
@@ -87,7 +89,7 @@ public final class FullNodes {
         .toList();
   }
 
-  /** Returns whether the pod is out of free blocks, and its restart gives it more. */
+  /** Returns whether the pod is out of free blocks, and its restart gives it more blocks. */
   static boolean getsFreeBlocks(SafetyContext context, String pod) {
     return nodes(context).stream()
         .filter(node -> node.pod().equals(pod) && node.isOutOfBlocks())
@@ -110,12 +112,15 @@ public final class FullNodes {
     return addsRoom(context, nodes(context), Node::limits);
   }
 
-  /** Returns the same once the running nodes have the limits of this layout. */
+  /** Returns whether a restart with the spec gives a node more room than it has in this layout. */
   public static boolean addsRoom(SafetyContext context, Layout layout) {
     return layout.replicas().keySet().stream().anyMatch(name -> addsRoom(context, layout, name));
   }
 
-  /** Returns the same for one namespace. */
+  /**
+   * Returns whether a restart with the spec gives this namespace more room than it has in the
+   * layout.
+   */
   public static boolean addsRoom(SafetyContext context, Layout layout, String namespace) {
     return addsRoom(
         context,

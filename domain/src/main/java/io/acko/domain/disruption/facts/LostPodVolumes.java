@@ -58,14 +58,21 @@ public final class LostPodVolumes {
                 + " is not confirmed to be shut down");
   }
 
-  /** Reads the StatefulSet, so that a PVC that was not observed counts too. */
+  /**
+   * Returns the names of the pod's PVCs. The names come from the StatefulSet, so that a PVC that
+   * was not observed counts too.
+   */
   private static Stream<String> pvcNames(ObservedCluster observed, String pod) {
     return RackTopology.of(observed).forPod(pod).stream()
         .flatMap(RackStatefulSet::pvcTemplateNames)
         .map(volume -> ObjectNames.pvc(volume, pod).name());
   }
 
-  /** The path may be a shared mount, and the new pod may be scheduled on the returning node. */
+  /**
+   * Returns the writable hostPath volumes. The old and the new pod could both write to such a
+   * volume: the path may be a shared mount, or the new pod may be scheduled on the lost node when
+   * that node returns.
+   */
   private static Stream<String> hostPaths(ObservedCluster observed, NodeOutage outage) {
     return Stream.concat(
             Stream.of(observed.resource().spec()), observed.resource().appliedSpec().stream())

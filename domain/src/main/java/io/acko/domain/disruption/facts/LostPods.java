@@ -14,7 +14,10 @@ import java.util.Optional;
 public final class LostPods {
   private LostPods() {}
 
-  /** Returns the pods that the option applies to. Lost nodes are not tracked during a resume. */
+  /**
+   * Returns the pods that {@code replaceLostPodsAfter} applies to. The list is empty during a
+   * hibernation or resume, when lost nodes are not tracked.
+   */
   public static List<NodeOutage> candidates(
       ObservedCluster observed, PersistedOperatorState state) {
     return observed.resource().replaceLostPodsAfter().isEmpty() || state.hibernation().isPresent()

@@ -22,8 +22,8 @@ import java.util.Optional;
  * for the pod to return instead.
  *
  * <p>The operator writes the decision to a pod annotation in advance, because a pod eviction does
- * not pass through the operator. It ends a hold through the same annotation, once the copy would
- * fit.
+ * not pass through the operator. The operator ends a hold through the same annotation, once the
+ * copy would fit.
  */
 public final class MigrationHold {
   /**
@@ -60,7 +60,7 @@ public final class MigrationHold {
     return context.spec().lifecycle().migrations().holdLimit();
   }
 
-  /** Returns the same for a stable cluster with this capacity. */
+  /** Returns how long the pods should hold migrations in a stable cluster with this capacity. */
   public static Duration desired(ObservedCluster observed, ClusterCapacity cluster) {
     if (cluster.holds() != HoldSupport.AVAILABLE) {
       return Duration.ZERO;

@@ -15,9 +15,10 @@ import java.util.stream.Stream;
 /**
  * The {@code min-cluster-size} that the servers should have now (ADR 0097).
  *
- * <p>While all copies of a record are on stopped pods, the other servers take the record for
- * absent. If a client then updates one bin, they create a new record, which later replaces the real
- * one. Fewer servers than the minimum form no cluster and serve no client, which prevents that.
+ * <p>While all copies of a record are on stopped pods, the other servers treat the record as
+ * nonexistent. If a client then updates one bin, those servers create a new record, which later
+ * replaces the real record. The minimum prevents that: while too few servers run, they form no
+ * cluster and serve no client.
  *
  * <p>The first of these rules that applies gives the value:
  *
@@ -30,7 +31,8 @@ import java.util.stream.Stream;
  * </ol>
  *
  * @param size the value for the members of the cluster; at least 1
- * @param required present if the value follows from the third rule
+ * @param required the pods that store the records; present only if the value follows from the third
+ *     rule
  */
 public record MinClusterSize(int size, Optional<RequiredMembers> required) {
   /** Any server may run alone. */
@@ -129,8 +131,9 @@ public record MinClusterSize(int size, Optional<RequiredMembers> required) {
   }
 
   /**
-   * Returns the value to send to each running server that has another one, by pod name. A member
-   * refuses a value above the size of its cluster (server 8.1.2), so it gets that value later.
+   * Returns the value to send to each running server whose {@code min-cluster-size} is wrong, by
+   * pod name. A member refuses a value above the size of its cluster (server 8.1.2), so it gets
+   * that value later.
    */
   public SortedMap<String, Integer> corrections(ObservedCluster observed) {
     SortedMap<String, Integer> corrections = new TreeMap<>();

@@ -56,8 +56,8 @@ public final class NamespacePresence {
   }
 
   /**
-   * Returns whether an unreachable target may run a configuration that no member has, as the first
-   * pod of a rollout does.
+   * Returns whether an unreachable target may run a configuration that no member has. An example is
+   * the first pod that a rollout has restarted.
    */
   public static boolean targetMayHaveOtherNamespaces(SafetyContext context) {
     List<String> known =

@@ -66,7 +66,7 @@ public final class OrderedPodCreation {
                     + PendingPods.remedy(pod));
   }
 
-  /** Returns whether the StatefulSet would keep its last pod, because an earlier one is Pending. */
+  /** Returns whether the StatefulSet would keep its last pod, because an earlier pod is Pending. */
   public static boolean delaysRemoval(ObservedCluster observed, RackStatefulSet set) {
     return applies(observed)
         && set.pods().stream()
@@ -74,7 +74,9 @@ public final class OrderedPodCreation {
             .anyMatch(name -> observed.pod(name).filter(ObservedPod::awaitsNode).isPresent());
   }
 
-  /** Returns whether a later pod exists, which is scaled down only once this one is Ready. */
+  /**
+   * Returns whether the StatefulSet has a later pod that it cannot remove until this pod is Ready.
+   */
   public static boolean holdsUpLaterPod(ObservedCluster observed, RackStatefulSet set, String pod) {
     return applies(observed)
         && observed.pod(set.name() + "-" + (set.pods().indexOf(pod) + 1)).isPresent();

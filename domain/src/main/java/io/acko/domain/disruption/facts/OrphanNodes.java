@@ -49,8 +49,9 @@ public final class OrphanNodes {
   }
 
   /**
-   * A node that fell below {@code min-cluster-size} keeps its records in memory, so a restart would
-   * lose them. Only such a node reports unavailable partitions (server 8.1.2).
+   * Returns whether the node's cluster has shrunk below {@code min-cluster-size}. Such a node keeps
+   * its records in memory, so a restart would lose them. Only such a node reports unavailable
+   * partitions (server 8.1.2).
    */
   private static boolean hasLostCluster(AerospikeNodeInfo node) {
     return node.namespaces().known().stream()
@@ -58,7 +59,10 @@ public final class OrphanNodes {
         .anyMatch(one -> one.partitions().unavailable().map(count -> count > 0).is(true));
   }
 
-  /** Every node reports the values of an orphan for the first seconds after its start. */
+  /**
+   * Returns whether the node has run long enough to join. Every node looks like an orphan for the
+   * first seconds after its start.
+   */
   private static boolean hadTimeToJoin(AerospikeNodeInfo node) {
     return node.host()
         .uptime()

@@ -27,9 +27,12 @@ public record PodFacts(Membership membership, Data data, boolean desired) {
 
   /** The records that would be deleted together with the pod and its volumes. */
   public enum Data {
-    /** The observation proves that there are none. */
+    /** The observation proves that the pod has no records. */
     NONE,
-    /** Those that its server reports, or that a stopped server has left on its volumes. */
+    /**
+     * The pod has the records that its server reports, or that a stopped server has left on the
+     * volumes.
+     */
     STORED,
     /** The server may be accepting writes, but does not answer the operator. */
     UNKNOWN

@@ -60,7 +60,10 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
     return pods().stream().filter(pod -> runsUnchanged(pod) || !hasLostRecords(pod)).toList();
   }
 
-  /** A server keeps its records while it runs, even if its removal has begun. */
+  /**
+   * Returns whether the pod of the snapshot still runs its server. A running server keeps its
+   * records, even if the removal of its pod has begun.
+   */
   private boolean runsUnchanged(String pod) {
     return samePod(pod).filter(ObservedPod::isServerStarted).isPresent();
   }
@@ -83,7 +86,10 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
         .anyMatch(file -> ObjectNames.pvc(file.volume(), pod).name().equals(pvc));
   }
 
-  /** A pod that was recreated during a change of the storage does not find its old records. */
+  /**
+   * Returns whether the pod was recreated with changed storage settings, and so does not find its
+   * old records.
+   */
   private boolean hasOtherDataFiles(String name) {
     ObjectNames names = context.observed().names();
     return context
@@ -99,7 +105,10 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
     return context.observed().resource().appliedSpec().orElse(context.spec());
   }
 
-  /** Returns whether the server has stopped. One that is only unready or unreachable has not. */
+  /**
+   * Returns whether the server has stopped. A server that is only unready or unreachable does not
+   * count as stopped.
+   */
   public boolean hasStopped(String name) {
     Optional<ObservedPod> running = samePod(name).filter(pod -> !pod.server().isKnownToBeDown());
     if (running.isEmpty()) {
@@ -193,9 +202,10 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
   }
 
   /**
-   * Returns the most replicas of one record that these holders can have: one per pod, or one per
-   * rack if replicas were placed across racks. That placement is relied on only until another
-   * holder restarts, because a restart may change its node ID.
+   * Returns how many replicas of one record these holders can have at most. Normally each pod can
+   * have one replica. If replicas were placed across racks, each rack can have only one. That
+   * placement is relied on only until another holder restarts, because a restart may change its
+   * node ID.
    */
   public int replicasOn(List<String> some) {
     boolean isAcrossRacks =

@@ -30,8 +30,8 @@ public final class RefillRequest {
 
   /**
    * Returns whether the user has requested, in an operation, the refill of a pod whose server
-   * fails. The operator never decides that by itself. An outdated pod keeps its storage, because
-   * the new spec may already fix the failure.
+   * fails. The operator never refills such a pod without that request. An outdated pod keeps its
+   * storage, because the new spec may already fix the failure.
    */
   public static boolean repairs(SafetyContext context, String name) {
     Optional<ObservedPod> found = context.pod(name);

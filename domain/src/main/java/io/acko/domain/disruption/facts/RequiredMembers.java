@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  * <p>With five pods and two replicas, for example, any four pods have every record. If the volume
  * of one pod is lost, all of the other four are required, and its empty replacement does not count.
  *
- * @param pods the pods whose stored records count
- * @param count how many of them must run; from 1 to their number
+ * @param pods the pods whose stored records are needed
+ * @param count how many of these pods must run; at least 1 and at most all of them
  */
 public record RequiredMembers(List<String> pods, int count) {
   public RequiredMembers {
@@ -62,9 +62,10 @@ public record RequiredMembers(List<String> pods, int count) {
   }
 
   /**
-   * Returns the fewest replicas of a protected namespace. A namespace with replication factor 1 is
-   * not protected, because every restart would stop the cluster. A node that runs alone has one
-   * replica whatever the factor is, so the spec decides in that case.
+   * Returns the lowest number of replicas among the namespaces that {@code min-cluster-size}
+   * protects. A namespace with replication factor 1 is not protected, because every restart would
+   * stop the cluster. A node that runs alone has one replica whatever the factor is, so the spec
+   * decides in that case.
    */
   public static Optional<Integer> protectedReplicas(RecordHolders holders) {
     SafetyContext context = holders.context();
@@ -106,8 +107,9 @@ public record RequiredMembers(List<String> pods, int count) {
   }
 
   /**
-   * The status has no history if it was lost, or if the cluster was created again on its old PVCs.
-   * The ConfigMaps or those PVCs then show where the records are. A new cluster has neither.
+   * Returns the requirement for a cluster whose status has no history. That happens if the status
+   * was lost, or if the cluster was created again on its old PVCs. The ConfigMaps or those PVCs
+   * then show where the records are. A new cluster has no requirement.
    */
   private static Optional<RequiredMembers> withoutHistory(SafetyContext context) {
     ObservedCluster observed = context.observed();
@@ -142,7 +144,10 @@ public record RequiredMembers(List<String> pods, int count) {
         : Optional.empty();
   }
 
-  /** Returns the pods that a recreated cluster is about to start, also beyond its size. */
+  /**
+   * Returns the pods that a recreated cluster is about to start. There may be more of them than
+   * {@code spec.size}.
+   */
   private static List<String> inheritedPods(SafetyContext context) {
     ObservedCluster observed = context.observed();
     return context.spec().racks().stream()
@@ -191,7 +196,9 @@ public record RequiredMembers(List<String> pods, int count) {
     return pods.stream().filter(members::contains).count() >= count;
   }
 
-  /** Returns whether every set of pods that meets this requirement also meets the other one. */
+  /**
+   * Returns whether every set of pods that meets this requirement also meets the other requirement.
+   */
   public boolean implies(RequiredMembers other) {
     return count - pods.stream().filter(pod -> !other.pods.contains(pod)).count() >= other.count;
   }

@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides whether a pod that is stopped comes back with its records of an Aerospike namespace. It
- * does not, for example, if the namespace is only in memory, if its data files change, or if its
- * PVC is deleted.
+ * Decides whether a pod that is stopped comes back with its records of an Aerospike namespace. The
+ * pod loses its records, for example, if the namespace is only in memory, if the data files change,
+ * or if the PVC is deleted.
  */
 public final class RestartDataLoss {
   private RestartDataLoss() {}
@@ -73,7 +73,7 @@ public final class RestartDataLoss {
     return all.stream().filter(one -> one.name().equals(namespace)).findFirst();
   }
 
-  /** Returns why a planned restart from the applied spec to the desired one loses the data. */
+  /** Returns why a planned restart from the applied spec to the desired spec loses the data. */
   static Optional<String> causeInSpec(ClusterResource resource, String namespace) {
     ClusterSpec before = resource.appliedSpec().orElse(resource.spec());
     return Optional.ofNullable(

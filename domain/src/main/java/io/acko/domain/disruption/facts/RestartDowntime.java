@@ -7,14 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Words the notice that a restart makes some records unavailable. If a namespace has one replica
+ * Builds the notice that a restart makes some records unavailable. If a namespace has one replica
  * and is stored on PVCs, a restart keeps the pod's records, but clients cannot read them until the
  * pod has loaded them again.
  */
 public final class RestartDowntime {
   private RestartDowntime() {}
 
-  /** Returns a sentence about the namespaces with one replica; empty if there are none on PVCs. */
+  /**
+   * Returns a sentence about the namespaces that have one replica and are stored on PVCs; empty if
+   * there is no such namespace.
+   */
   public static Optional<String> describe(ClusterResource resource, DisruptionState state) {
     List<String> names =
         state.lastStable().stream()

@@ -21,10 +21,10 @@ import java.util.Optional;
  *
  * <p>The operator raises a limit before the restart that applies it, because that restart may need
  * the room. After a revert the pod no longer restarts, so the operator has to set the limit back.
- * The pod's status records what the operator has set, which distinguishes it from a manual change.
+ * The pod's status records what the operator has set, so that a manual change is not set back.
  *
  * @param change the entry in the status of the pod
- * @param command sets the value of the spec
+ * @param command the command that sets the limit back to the value in the spec
  * @param running the value that the server has now
  */
 public record RevertedLimit(
@@ -32,7 +32,7 @@ public record RevertedLimit(
 
   /**
    * Returns the limits to set back, in the order of their commands. If the records would not fit
-   * under the limits of the spec, there are none, and the status reports {@code ConfigDrift}.
+   * under the limits of the spec, the list is empty, and the status reports {@code ConfigDrift}.
    */
   public static List<RevertedLimit> toRestore(ObservedCluster observed, Instant now) {
     List<RevertedLimit> raised =

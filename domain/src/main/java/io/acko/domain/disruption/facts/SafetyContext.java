@@ -88,7 +88,7 @@ public record SafetyContext(
     return with(new Effect(evicted, Effect.Stops.MEMBER, Effect.Returns.WITH_VOLUMES));
   }
 
-  /** Returns the facts about a pod, also about one that its StatefulSet no longer includes. */
+  /** Returns the facts about a pod, even if its StatefulSet no longer includes the pod. */
   public PodFacts facts(String pod) {
     PodFacts known = pods.get(pod);
     return known != null
@@ -120,9 +120,9 @@ public record SafetyContext(
    * Returns the pods that the checks do not wait for. These are mainly pods that never started, up
    * to {@code maxIgnorablePods} per rack.
    *
-   * <p>Empty pods that a scale-down will remove are ignored without that limit, or each would block
-   * the removal of the others. The limit does apply to new pods that will stay, because a scale-up
-   * must finish before a scale-down.
+   * <p>Empty pods that a scale-down will remove are ignored without that limit. Otherwise each of
+   * them would block the removal of the others. The limit does apply to new pods that will stay,
+   * because a scale-up must finish before a scale-down.
    */
   private Set<String> ignorable(Effect next) {
     List<String> targets = next.pods();
@@ -151,7 +151,7 @@ public record SafetyContext(
 
   /**
    * Returns a desired pod that can join only after a surplus pod has left the full cluster. Empty
-   * if there are several, because together they may hold all replicas of a record.
+   * if there are several such pods, because together they may hold all replicas of a record.
    */
   public Optional<String> displacedPod() {
     List<String> refused =
@@ -165,7 +165,7 @@ public record SafetyContext(
 
   /**
    * Returns whether {@code maxIgnorablePods} can exclude the pod. That never applies to a desired
-   * pod that the operator restarted, or a bad change would spread to the next pod.
+   * pod that the operator restarted. Otherwise a bad change would spread to the next pod.
    */
   public boolean isIgnorable(String name) {
     return pod(name)
@@ -199,7 +199,7 @@ public record SafetyContext(
     return targets().stream().flatMap(name -> pod(name).stream());
   }
 
-  /** Returns the UIDs of those of the pods that exist, by name. */
+  /** Returns the UID of each of these pods, by name. Missing pods are left out. */
   public SortedMap<String, Uid> uids(List<String> names) {
     SortedMap<String, Uid> uids = new TreeMap<>();
     names.forEach(name -> pod(name).ifPresent(pod -> uids.put(name, pod.uid())));
@@ -212,8 +212,9 @@ public record SafetyContext(
   }
 
   /**
-   * Returns whether the cluster never formed and so has no data. Records on any node disprove that:
-   * the status may have been lost, and clients can write to an incomplete cluster.
+   * Returns whether the cluster never formed and so has no data. The result is false if any node
+   * has records, even if the status has no history. The status may have been lost, and clients can
+   * write to an incomplete cluster.
    */
   public boolean neverFormed() {
     return operatorState.disruption().lastStable().isEmpty()

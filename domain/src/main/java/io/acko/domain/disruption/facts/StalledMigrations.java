@@ -10,20 +10,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Detects migrations that cannot finish by themselves, so that waiting for a stable cluster would
- * block the cure. Server 8.1.2 has two causes:
+ * Detects migrations that cannot finish by themselves. The fix for such a stall must not wait for a
+ * stable cluster. Server 8.1.2 has two causes:
  *
  * <ul>
  *   <li>Nodes that met with different replication factors keep their old cluster keys and partition
  *       maps until the membership changes. Making the factors equal does not help, and {@code
  *       recluster} is rejected.
- *   <li>A node without free blocks acknowledges no migrated records until it restarts with more.
+ *   <li>A node without free blocks acknowledges no migrated records until it restarts with more
+ *       storage.
  * </ul>
  */
 public final class StalledMigrations {
   /**
-   * How long a stall must last to be believed. After each membership change, even a healthy cluster
-   * looks stalled for milliseconds, or for seconds on a slow host.
+   * How long a stall must last before the operator treats it as real. After each membership change,
+   * even a healthy cluster looks stalled for milliseconds, or for seconds on a slow host.
    */
   public static final Duration STALL_THRESHOLD = Duration.ofMinutes(2);
 
@@ -49,8 +50,8 @@ public final class StalledMigrations {
 
   /**
    * Returns whether migrations are stuck because these pods have no free blocks, and a restart
-   * gives them more. The pods may hold the only replica of some records, so all data has to be on
-   * PVCs.
+   * gives them more blocks. The pods may hold the only replica of some records, so all data has to
+   * be on PVCs.
    */
   private static boolean awaitsFreeBlocks(SafetyContext context, List<String> pods) {
     long remaining =
@@ -69,8 +70,8 @@ public final class StalledMigrations {
   }
 
   /**
-   * Returns whether all serving nodes have met and none allows migrations, which may be temporary.
-   * Their cluster keys differ if they met after a network partition.
+   * Returns whether all serving nodes are connected to each other but no node allows migrations,
+   * which may be temporary. Their cluster keys differ if they met after a network partition.
    */
   public static boolean isStalled(ObservedCluster observed) {
     List<AerospikeEndpoint> servers = observed.servers();

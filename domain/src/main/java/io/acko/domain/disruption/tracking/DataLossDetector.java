@@ -48,7 +48,10 @@ import java.util.stream.Stream;
 public final class DataLossDetector {
   private DataLossDetector() {}
 
-  /** Returns where the records are in a cluster of these members that has no migrations left. */
+  /**
+   * Returns a snapshot of the replicas, containers and PVCs of these members. Their migrations must
+   * have finished.
+   */
   static StorageSnapshot snapshot(SafetyContext context, List<String> members) {
     SortedMap<String, Integer> replicas = new TreeMap<>();
     for (String name : NamespaceFacts.names(context)) {
@@ -152,7 +155,8 @@ public final class DataLossDetector {
    * Returns the loss to report in the status. A loss that the user has accepted is reported only
    * until the cluster is stable.
    *
-   * @param context has the stored state, whose stable snapshot precedes this observation
+   * @param context the observation with the stored state, whose stable snapshot precedes this
+   *     observation
    * @param updated the state after this observation
    */
   static Optional<PossibleDataLoss> track(SafetyContext context, DisruptionState updated) {
@@ -201,8 +205,8 @@ public final class DataLossDetector {
    * status stays as it is.
    *
    * <p>The status has room for one loss. A loss of recent writes never replaces a more serious
-   * loss. Overwritten records do replace the loss of an earlier incident, because backup retention
-   * needs to know when they were overwritten.
+   * loss. A report of overwritten records does replace the report of an earlier incident, because
+   * backup retention needs to know when the records were overwritten.
    */
   private static boolean includes(PossibleDataLoss known, PossibleDataLoss found) {
     boolean isSameIncident = known.time().equals(found.time());
@@ -259,7 +263,7 @@ public final class DataLossDetector {
             : Optional.of(
                 new PossibleDataLoss(
                     namespaces, List.copyOf(pods), time, PossibleDataLoss.Kind.STORAGE_LOST));
-    // An accepted loss, such as that of a cache, must not hide one in the other namespace.
+    // An accepted loss, such as that of a cache, must not hide a loss in the other namespace.
     return namespaces.stream().allMatch(namespace -> context.dataLossOverride().covers(namespace))
         ? RecordHolders.latest(context)
             .flatMap(latest -> overwritten(latest, time).or(() -> unflushedWrites(latest, time)))
@@ -361,7 +365,7 @@ public final class DataLossDetector {
 
   /**
    * Returns whether the namespace keeps its data in a restart, under both specs. A server may have
-   * stopped under the applied spec and started under the desired one.
+   * stopped under the applied spec and started under the desired spec.
    */
   private static boolean isPersistent(ClusterResource resource, String namespace) {
     ClusterSpec before = resource.appliedSpec().orElse(resource.spec());
@@ -372,7 +376,10 @@ public final class DataLossDetector {
         .noneMatch(causes -> causes.containsKey(namespace));
   }
 
-  /** A refill destroys a replica unless the other nodes have restored the replication factor. */
+  /**
+   * Returns whether a refill has destroyed a replica on this pod. A refill does not count if the
+   * other nodes had first restored the replication factor.
+   */
   private static boolean wasEmptied(
       DisruptionState state, RecordHolders holders, String pod, int replicas) {
     return state

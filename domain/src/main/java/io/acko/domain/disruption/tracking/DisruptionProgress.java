@@ -55,9 +55,9 @@ public final class DisruptionProgress {
 
   /**
    * Returns the entry with its observed stage. If only some pods of a batch have stopped, the entry
-   * is split, so that the other pods can be fenced. An entry that had started but no longer looks
-   * started is cancelled and also fenced, because either observation may have come from a lagging
-   * API server.
+   * is split, so that the other pods can be fenced. If an entry had started but no longer looks
+   * started, it is cancelled and fenced. Either of the two observations may have come from a
+   * lagging API server.
    */
   private static Stream<Disruption> update(Disruption entry, ObservedCluster observed) {
     Disruption unstarted =
@@ -74,7 +74,10 @@ public final class DisruptionProgress {
             started.limitedTo(remains.negate()).stream(), unstarted.limitedTo(remains).stream());
   }
 
-  /** Cancels the recorded disruption, and keeps only the cancelled ones that need a fence. */
+  /**
+   * Cancels the recorded disruption. A cancelled entry stays in the journal only if it needs a
+   * fence.
+   */
   public static Journal cancelRecorded(Journal journal, ObservedCluster observed) {
     return journal
         .withRecordedCancelled()
@@ -83,7 +86,9 @@ public final class DisruptionProgress {
                 entry.stage() == Stage.CANCELLED && remainingTargets(entry, observed).isEmpty());
   }
 
-  /** Returns whether one of its pods is gone or terminating, regardless of who deleted it. */
+  /**
+   * Returns whether a pod of the disruption is gone or terminating, regardless of who deleted it.
+   */
   public static boolean hasStarted(Disruption disruption, ObservedCluster observed) {
     return switch (disruption.type()) {
       case DisruptionType.ScaleDown(String set, int replicas, var _) ->
@@ -116,7 +121,10 @@ public final class DisruptionProgress {
     };
   }
 
-  /** A pod on a lost Kubernetes node stays terminating until it is force-deleted. */
+  /**
+   * Returns whether the pod still exists and its deletion has not begun. For a pod on a lost
+   * Kubernetes node, only a forced deletion counts, because that pod stays terminating until then.
+   */
   private static boolean isUntouched(
       Disruption disruption, ObservedCluster observed, String name, Uid uid) {
     return observed.pods().stream()

@@ -76,7 +76,10 @@ public final class DisruptionStateTracker {
         .withStorage(DataLossDetector.snapshot(context, context.members()));
   }
 
-  /** A rollback is kept until the spec has changed and the StatefulSet has its pod back. */
+  /**
+   * Forgets the rollback of a scale-down once the spec has changed and the StatefulSet has its pod
+   * back.
+   */
   private static DisruptionState expireRollback(DisruptionState state, SafetyContext context) {
     long generation = context.observed().resource().generation();
     return state.withScaleDownRollback(

@@ -35,12 +35,18 @@ public final class RefillTracker {
    */
   public static final Duration MAX_RECORD_AGE = Duration.ofMinutes(1);
 
-  /** An uptime is rounded down, and was read some seconds before it is evaluated. */
+  /**
+   * A tolerance for comparing server uptimes. An uptime is rounded down, and was read some seconds
+   * before it is evaluated.
+   */
   private static final Duration UPTIME_TOLERANCE = Duration.ofSeconds(5);
 
   private RefillTracker() {}
 
-  /** Must run before the last stable snapshot and the journal are updated. */
+  /**
+   * Starts or advances the tracked refill. This method must run before the last stable snapshot and
+   * the journal are updated.
+   */
   static DisruptionState track(DisruptionState state, SafetyContext context) {
     Optional<Refill> started =
         state.journal().entries().reversed().stream()
@@ -110,7 +116,10 @@ public final class RefillTracker {
     return Optional.of(refill);
   }
 
-  /** Returns the other members of the cluster that passed the checks; none if it has changed. */
+  /**
+   * Returns the other members at the time of the safety checks; empty if the cluster has changed
+   * since.
+   */
   private static SortedMap<String, Uid> peers(
       Disruption restart, DisruptionState state, SafetyContext context) {
     SortedMap<String, Uid> peers = new TreeMap<>();
@@ -172,7 +181,10 @@ public final class RefillTracker {
     return isAuthorized ? refill.withStage(Refill.Stage.AUTHORIZED) : refill;
   }
 
-  /** The operator replaces a pod that has not started yet if the spec changes again. */
+  /**
+   * Returns whether the operator itself is replacing the new pod of the refill. That happens if the
+   * spec changes again before the pod has started.
+   */
   private static boolean isRepaired(Refill refill, DisruptionState state) {
     return state.journal().active().stream()
         .filter(entry -> entry.type() instanceof DisruptionType.Repair)
@@ -187,8 +199,8 @@ public final class RefillTracker {
   }
 
   /**
-   * Returns why the refill must be abandoned, if it must. A node that does not respond is no such
-   * reason, and only delays the authorization.
+   * Returns why the refill must be abandoned; empty if it can continue. A node that does not
+   * respond only delays the authorization.
    */
   private static Optional<String> blocker(Refill refill, SafetyContext context) {
     if (!context.spec().requestsRefill()) {

@@ -13,14 +13,18 @@ import java.util.Optional;
  * both set the size. Only such a scale-down waits for the scale-down delay.
  */
 public final class SizeFlapping {
-  /** Longer than the sync periods of autoscalers and GitOps tools. */
+  /**
+   * How long a scale-up counts as recent. This is longer than the sync periods of autoscalers and
+   * GitOps tools.
+   */
   private static final Duration WINDOW = Duration.ofMinutes(10);
 
   private SizeFlapping() {}
 
   /**
-   * Returns when the size was last raised. A removal that has started since then shows that the
-   * smaller size has stayed, so the following removals do not wait again.
+   * Returns when the size was last raised. The time is cleared once a later scale-down starts to
+   * remove a pod. The smaller size has then lasted long enough, so the following removals do not
+   * wait again.
    */
   static Optional<Instant> track(SafetyContext context, PersistedOperatorState state) {
     if (isRaised(context.observed().resource())) {

@@ -19,7 +19,7 @@ import java.util.Optional;
  */
 public record ConfigDrift(String pod, DynamicSetting setting, Optional<String> actual) {
 
-  /** Returns the drift on all nodes of a rollout whose pods have not been replaced. */
+  /** Returns the drifted settings of a rollout. Pods that have been replaced are left out. */
   public static List<ConfigDrift> of(ObservedCluster observed, DynamicConfigRollout rollout) {
     List<ConfigDrift> drifts = new ArrayList<>();
     rollout
@@ -42,7 +42,10 @@ public record ConfigDrift(String pod, DynamicSetting setting, Optional<String> a
         .toList();
   }
 
-  /** A pod that already has the new configuration hash is not rolled back. */
+  /**
+   * Returns whether the rollback applies to this pod. A pod that was replaced or already has the
+   * new configuration hash is not rolled back.
+   */
   private static boolean isSame(
       ObservedCluster observed, DynamicConfigRollout rollout, String pod) {
     return observed
@@ -61,8 +64,8 @@ public record ConfigDrift(String pod, DynamicSetting setting, Optional<String> a
   }
 
   /**
-   * The replication factor is never rolled back: ReplicationFactorPolicy always sets the desired
-   * one.
+   * Parses a recorded value; empty for a replication factor. A factor is never rolled back, because
+   * ReplicationFactorPolicy always sets the desired factor.
    */
   private static Optional<DynamicSetting> setting(Map.Entry<String, String> value) {
     return DynamicSetting.parse(value.getKey() + value.getValue())

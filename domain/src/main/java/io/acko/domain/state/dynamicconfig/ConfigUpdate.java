@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
 
   /**
-   * Returns the updates by pod name. A pod is omitted if it runs the desired configuration, or one
-   * that the status does not record.
+   * Returns the updates by pod name. A pod is omitted if it runs the desired configuration, or a
+   * configuration that the status does not record.
    *
    * @param pods the pods of the rack
    */
@@ -74,7 +74,10 @@ public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
                 one -> ReplicationFactors.isFactor(one) && one.after().equals(Optional.of("1")));
   }
 
-  /** Returns false if no update to this spec can avoid a restart, without comparing any files. */
+  /**
+   * Returns whether an update to this spec could avoid a restart at all. This quick test compares
+   * no configuration files.
+   */
   public static boolean mayAvoidRestart(ClusterSpec desired) {
     return desired.enableDynamicConfigUpdate()
         || ReplicationFactors.of(desired).byNamespace().containsValue(1);
@@ -87,9 +90,9 @@ public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
   }
 
   /**
-   * Returns the configurations in the status that a pod may be running. {@code
-   * status.aerospikeConfig} is ahead of the applied spec while the cluster is not Completed after a
-   * dynamic change, for example during the migrations for a higher replication factor.
+   * Returns the configurations in the status that a pod may be running. After a dynamic change,
+   * {@code status.aerospikeConfig} is newer than the applied spec until the cluster is Completed.
+   * That is the case, for example, during the migrations for a higher replication factor.
    */
   private static Stream<ServerConfig> recorded(ClusterResource resource, Rack rack) {
     Optional<ClusterSpec> applied = resource.appliedSpec();

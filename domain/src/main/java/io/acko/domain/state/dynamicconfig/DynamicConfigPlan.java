@@ -37,14 +37,14 @@ import java.util.stream.Stream;
  * other nodes room for the pod's records.
  *
  * @param changeHash a hash that identifies the change
- * @param targets by pod name; only pods with a ready server
+ * @param targets the change for each pod with a ready server, by pod name
  */
 public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> targets) {
 
   /**
    * The change for one Aerospike node.
    *
-   * @param settings in an order that the server accepts
+   * @param settings the settings to change, in an order that the server accepts
    * @param avoidsRestart whether these settings are the only difference, so that the pod needs no
    *     restart
    * @param configHash the hash of the desired configuration
@@ -114,7 +114,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
         : Optional.of(new DynamicConfigPlan(JsonDigest.of(request.toString()), targets));
   }
 
-  /** Returns whether it sets a parameter that a {@link MigrationRequest} changes too. */
+  /** Returns whether the plan sets a parameter that a {@link MigrationRequest} changes too. */
   public boolean changesMigrationSpeed() {
     return targets.values().stream()
         .flatMap(target -> target.settings().stream())
@@ -223,10 +223,10 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
   }
 
   /**
-   * Returns what is set on a running node; empty if it is left alone.
+   * Returns the settings to change on a running node; empty if the node is not changed.
    *
-   * @param whole false for a pod that restarts anyway, which gets only the settings that its
-   *     restart depends on
+   * @param whole whether the node gets the whole change. If false, the pod restarts anyway, and
+   *     gets only the settings that its restart depends on
    */
   public static Optional<List<DynamicSetting>> settings(
       ObservedCluster observed, ConfigUpdate update, boolean whole) {
@@ -234,7 +234,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
         update.change().changes().stream()
             // ReplicationFactorPolicy decides when a factor is set.
             .filter(one -> !ReplicationFactors.isFactor(one))
-            // MinClusterSizePolicy sets this one, also on nodes that have no cluster.
+            // MinClusterSizePolicy sets min-cluster-size, also on nodes that have no cluster.
             .filter(one -> !one.path().endsWith(ServerConfig.MIN_CLUSTER_SIZE))
             .filter(
                 one ->
@@ -279,7 +279,10 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
         .isPresent();
   }
 
-  /** Returns the sign of the room that a new value adds; empty if the parameter is no limit. */
+  /**
+   * Returns a positive number if the new value adds room, a negative number if it removes room, and
+   * otherwise 0. The result is empty if the parameter is not a limit.
+   */
   private static Optional<Integer> addedRoom(
       String name, Optional<String> before, Optional<String> after) {
     long leastFree = CapacitySetting.AVAILABLE_LIMIT.defaultValue();

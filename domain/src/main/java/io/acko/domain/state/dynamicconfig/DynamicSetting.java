@@ -34,7 +34,10 @@ public record DynamicSetting(
   private static final String ENGINE = "storage-engine.";
   private static final String GEO = "geo2dsphere-within";
 
-  /** Parses a command; empty if it cannot be read back, as for the settings of a set. */
+  /**
+   * Parses a command; empty if its setting cannot be read back. For example, the settings of an
+   * Aerospike set cannot be read back.
+   */
   public static Optional<DynamicSetting> of(SetConfigCommand command) {
     return command.command().isValid() ? parse(command.text()) : Optional.empty();
   }

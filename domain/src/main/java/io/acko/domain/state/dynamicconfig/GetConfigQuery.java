@@ -12,7 +12,7 @@ import java.util.Set;
 /**
  * The settings and nodes to read with {@code get-config} before a dynamic change is evaluated.
  *
- * @param settings their values are ignored
+ * @param settings the settings to read; the desired values in them are ignored
  */
 public record GetConfigQuery(List<AerospikeEndpoint> nodes, List<DynamicSetting> settings) {
   public GetConfigQuery {

@@ -69,7 +69,7 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
         .orElse(SERVER_DEFAULT);
   }
 
-  /** Returns the configured factors of a running node; unknown if any of them is. */
+  /** Returns the configured factors of a running node; unknown if any factor is unknown. */
   public static Reading<ReplicationFactors> of(AerospikeNodeInfo node) {
     return node.namespaces().flatMap(ReplicationFactors::of);
   }
@@ -88,8 +88,8 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
   }
 
   /**
-   * Returns how many pods may be evicted at once: the smallest factor minus one, but at least 1, or
-   * no Kubernetes node could be drained.
+   * Returns how many pods may be evicted at once: the smallest factor minus one. The result is at
+   * least 1, because otherwise no Kubernetes node could be drained.
    */
   public int evictable() {
     return Math.max(1, byNamespace.values().stream().min(Integer::compare).orElse(1) - 1);
@@ -99,12 +99,12 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
     return byNamespace.keySet();
   }
 
-  /** Returns whether a change is that of a replication factor. */
+  /** Returns whether the changed parameter is a replication factor. */
   static boolean isFactor(ParameterChange change) {
     return change.path().endsWith(" " + NAME);
   }
 
-  /** Returns whether a namespace that both contain has different factors. */
+  /** Returns whether a namespace has one factor here and a different factor in {@code others}. */
   public boolean differFrom(ReplicationFactors others) {
     return !commandsFrom(others).isEmpty();
   }

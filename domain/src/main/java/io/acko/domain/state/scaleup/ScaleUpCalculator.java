@@ -63,8 +63,9 @@ public final class ScaleUpCalculator {
   }
 
   /**
-   * Returns the current replica count, or the one to restore. A cluster resumes at its previous
-   * size, because a new node could satisfy min-cluster-size in place of a missing one.
+   * Returns the current replica count, or the count to restore after a hibernation. A cluster
+   * resumes at its previous size, because a new node could satisfy min-cluster-size in place of a
+   * missing node.
    */
   public static int replicas(ObservedCluster observed, RackStatefulSet set) {
     return HibernationProgress.hasStarted(observed) ? set.replicas() : set.retainedReplicas();
@@ -93,7 +94,8 @@ public final class ScaleUpCalculator {
 
   /**
    * Returns the last stable replica count of a deleted StatefulSet. Its pods may still run ({@code
-   * kubectl delete --cascade=orphan}), and a smaller replacement would delete the surplus ones.
+   * kubectl delete --cascade=orphan}), and a new StatefulSet with fewer replicas would delete the
+   * surplus pods.
    */
   private static int lastKnownReplicas(ObservedCluster observed, int rack) {
     String set = observed.names().statefulSet(rack).name();
@@ -133,9 +135,9 @@ public final class ScaleUpCalculator {
   }
 
   /**
-   * Returns the replica count that gives a rack back the pods that it had, and no new ones. These
-   * are the members of the last stable cluster, and the pods of an unfinished scale-up that have
-   * left a PVC behind.
+   * Returns the replica count that restores the former pods of a rack, without adding new pods. The
+   * former pods are the members of the last stable cluster, and the pods of an unfinished scale-up
+   * that have left a PVC behind.
    */
   public static int formerReplicas(ObservedCluster observed, Rack rack) {
     RackTopology topology = RackTopology.of(observed);
@@ -150,7 +152,10 @@ public final class ScaleUpCalculator {
     return retained + unobstructed(observed, rack, retained, Math.min(former - retained, room));
   }
 
-  /** Returns how many of the additional pods can be created before one would get a stale PVC. */
+  /**
+   * Returns how many of the additional pods can be created before the first pod that would get a
+   * stale PVC.
+   */
   private static int unobstructed(ObservedCluster observed, Rack rack, int running, int more) {
     return IntStream.range(0, more)
         .filter(i -> StalePvcCheck.blocker(observed, rack, running + i).isPresent())

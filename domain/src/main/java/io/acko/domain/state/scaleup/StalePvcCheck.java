@@ -23,10 +23,10 @@ import java.util.Optional;
 /**
  * Keeps a scale-up from starting a pod on the PVC that an earlier scale-down has left behind.
  *
- * <p>The data on that PVC is stale. A node that starts with it brings deleted records back. An old
- * version of a record can also replace one that was deleted and written again, because the old
- * version may have the higher generation. The user must therefore delete the PVC or approve its
- * reuse.
+ * <p>The data on that PVC is stale. A node that starts with it brings deleted records back. If a
+ * record was deleted and written again, its old version can also replace the new version, because
+ * the old version may have the higher generation. The user must therefore delete the PVC or approve
+ * its reuse.
  */
 public final class StalePvcCheck {
   /** The cluster annotation that lists the pods that may reuse existing PVCs. */
@@ -34,7 +34,7 @@ public final class StalePvcCheck {
 
   private StalePvcCheck() {}
 
-  /** Returns the reason why an additional pod cannot be created, if there is one. */
+  /** Returns the reason why an additional pod cannot be created; empty if it can be created. */
   public static Optional<String> blocker(ObservedCluster observed, Rack rack, int ordinal) {
     ClusterResource resource = observed.resource();
     String pod = resource.names().pod(rack.id(), ordinal);

@@ -62,13 +62,13 @@ public record ClusterPvcs(List<Pvc> all) {
   }
 
   /**
-   * Returns how many pods a rack had in the deleted cluster whose PVCs this one inherits.
+   * Returns how many pods a rack had in the deleted cluster whose PVCs this cluster inherits.
    *
    * <p>The cluster may be created again with a smaller size. Some records are then only on the PVCs
    * of the surplus pods, so those pods start too, and an ordinary scale-down removes them.
    *
    * @return 0 if the cluster has run already. Also 0 for the PVCs of the Go operator, which does
-   *     not mark those of removed pods as stale
+   *     not mark the PVCs of removed pods as stale
    */
   public static int inheritedReplicas(ObservedCluster observed, int rack) {
     if (observed.status().appliedSpec().isPresent()

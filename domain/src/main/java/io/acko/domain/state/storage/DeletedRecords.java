@@ -37,7 +37,10 @@ public final class DeletedRecords {
     return withDeletes.isEmpty() ? List.of() : atRisk(observed, run, withDeletes::contains);
   }
 
-  /** Returns the other namespaces at risk, if the statistics of a pod are unknown. */
+  /**
+   * Returns the namespaces at risk for which deletes are unknown: no node reports deletes, but the
+   * statistics of a pod are missing.
+   */
   public static List<String> unknown(ObservedCluster observed, Optional<OperationState> run) {
     List<String> reported = reported(observed, run);
     return atRisk(
@@ -48,7 +51,7 @@ public final class DeletedRecords {
                 && observed.pods().stream().anyMatch(pod -> !isKnown(observed, pod.name(), name)));
   }
 
-  /** Returns every namespace that is at risk if it has had deletes. */
+  /** Returns all namespaces at risk, whether or not they have had deletes. */
   public static List<String> possible(ObservedCluster observed, Optional<OperationState> run) {
     return atRisk(observed, run, _ -> true);
   }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public record MetadataStorage(
     String directory, Optional<Volume> mountedFrom, StorageLocation location) {
 
-  /** The directory on that PVC. */
+  /** The directory that holds the metadata on the PVC volume {@code mountedFrom}. */
   public static final String PVC_DIRECTORY = "aerospike-smd";
 
   public static MetadataStorage of(ClusterSpec spec, Rack rack, ObjectNames names) {
@@ -66,7 +66,7 @@ public record MetadataStorage(
 
   /**
    * Returns whether a pod writes its metadata to this location. A pod with an older template may
-   * not.
+   * write it elsewhere.
    */
   public boolean isUsedBy(ObservedPod pod) {
     return location.isUsedBy(pod, directory);

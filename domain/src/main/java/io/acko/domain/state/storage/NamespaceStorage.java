@@ -88,8 +88,8 @@ public record NamespaceStorage(
   }
 
   /**
-   * Returns only the files and their size with which a pod of the rack would start now; empty if
-   * its ConfigMap is missing or cannot be parsed.
+   * Returns the storage with which a pod of the rack would start now; empty if its ConfigMap is
+   * missing or cannot be parsed. Only the data files and their size are read.
    */
   static List<NamespaceStorage> inConfigMap(ObservedCluster observed, int rack, Storage storage) {
     String text = observed.configMapEntry(rack, PersistedKey.AEROSPIKE_CONF.key()).orElse("");
@@ -98,7 +98,10 @@ public record NamespaceStorage(
         : List.of();
   }
 
-  /** Returns only the files and their size of each namespace in a configuration file. */
+  /**
+   * Returns the storage of each namespace in a configuration file. Only the data files and their
+   * size are read.
+   */
   static List<NamespaceStorage> in(ConfFile conf, Storage storage) {
     return conf.blocks("namespace").stream().map(block -> filesOf(block, storage)).toList();
   }
@@ -118,14 +121,20 @@ public record NamespaceStorage(
         /* deletedOnRestart= */ false);
   }
 
-  /** The default StorageClass is unknown here, so it may be one of those listed. */
+  /**
+   * Returns whether a planned restart may delete this volume's PVC. The name of the default
+   * StorageClass is unknown here, so a PVC without a class is assumed to match any listed class.
+   */
   private static boolean isLocal(VolumeSource source, Storage storage) {
     List<String> local = storage.classesDeletedOnRestart();
     return source instanceof VolumeSource.PvcTemplate claim
         && claim.storageClass().map(local::contains).orElse(!local.isEmpty());
   }
 
-  /** Returns why a new pod does not find the records of its predecessor; empty if it does. */
+  /**
+   * Returns why a new pod does not find the records of its predecessor; empty if the pod finds
+   * them.
+   */
   public Optional<String> lossOnRestart() {
     if (!isOnPvc()) {
       return Optional.of("is not stored on a PVC");
@@ -142,7 +151,7 @@ public record NamespaceStorage(
     return loss;
   }
 
-  /** Returns why a pod that starts with {@code next} does not find the records stored this way. */
+  /** Returns why a pod that starts with {@code next} does not find the records in this storage. */
   public Optional<String> lossOnChangeTo(NamespaceStorage next) {
     if (files.isEmpty() && !next.files.isEmpty()) {
       return Optional.of("moves from memory to " + next.files.getFirst().text());
@@ -173,7 +182,7 @@ public record NamespaceStorage(
         && next.fileSize.get().compareTo(fileSize.get()) < 0;
   }
 
-  /** Returns the files written this way that a pod reads when it starts with {@code next}. */
+  /** Returns the files of this storage that a pod reads when it starts with {@code next}. */
   public List<StorageLocation> filesReadBy(NamespaceStorage next) {
     return files.stream()
         .filter(file -> file.outlivesPod() && !next.startsEmpty && next.files.contains(file))
@@ -185,7 +194,7 @@ public record NamespaceStorage(
     return !filesReadBy(this).isEmpty();
   }
 
-  /** Returns the files that outlive a pod and are not among the others. */
+  /** Returns the files that outlive a pod and are not in {@code others}. */
   public Stream<StorageLocation> filesMissingFrom(List<StorageLocation> others) {
     return files.stream().filter(file -> file.outlivesPod() && !others.contains(file));
   }

@@ -27,7 +27,7 @@ public final class NonPersistentNamespaces {
     return Collections.unmodifiableSortedSet(new TreeSet<>(causes(spec, names).keySet()));
   }
 
-  /** Returns the same namespaces, each with the cause. */
+  /** Returns the namespaces that lose their records when all pods stop, each with the cause. */
   public static SortedMap<String, String> causes(ClusterSpec spec, ObjectNames names) {
     return compare(spec, spec, names, (_, same) -> same.lossOnRestart());
   }

@@ -33,12 +33,14 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
     return statefulSet + "-" + ordinal;
   }
 
-  /** Returns whether it is labelled with the cluster's UID. */
+  /** Returns whether the PVC is labelled with the cluster's UID. */
   public boolean isMarkedBy(Uid cluster) {
     return ClusterPvcs.clusterUid(object).equals(Optional.of(cluster.text()));
   }
 
-  /** Returns whether it is labelled with the UID of another cluster, such as a former one. */
+  /**
+   * Returns whether the PVC is labelled with the UID of another cluster, such as a deleted cluster.
+   */
   public boolean isOfOtherCluster(Uid cluster) {
     return ClusterPvcs.clusterUid(object).isPresent() && !isMarkedBy(cluster);
   }
@@ -69,9 +71,9 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
   }
 
   /**
-   * Returns whether this PVC is bound to the volume of an earlier PVC, and so has its data. A
-   * dynamically provisioned volume is named after the UID of its first PVC, which proves that.
-   * Other names prove nothing, because a local volume keeps its name when it is erased.
+   * Returns whether this PVC is bound to the volume of an earlier PVC, and so has its data. The
+   * proof is the volume's name: a dynamically provisioned volume is named after the UID of its
+   * first PVC. Other names prove nothing, because a local volume keeps its name when it is erased.
    */
   public boolean hasDataOf(Uid earlier, ObservedCluster observed) {
     return !object.uid().equals(earlier)
@@ -186,8 +188,8 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
 
   /**
    * Returns whether the volume has been expanded, but its file system grows only when it is mounted
-   * again. That is assumed if the kubelet has neither resized it nor reported an error within five
-   * minutes.
+   * again. That is assumed if the kubelet has neither resized the file system nor reported an error
+   * within five minutes.
    */
   public boolean growsAtNextMount(ObservedCluster observed, Instant now) {
     String allocated =
@@ -208,7 +210,10 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
         .map(one -> one.text("message").orElse("the resize failed"));
   }
 
-  /** Describes an expansion by the size in the spec, which the request may not have yet. */
+  /**
+   * Describes the progress of an expansion. The target size comes from the spec, because the PVC
+   * may not request that size yet.
+   */
   public String describeSize(ObservedCluster observed) {
     return "PVC %s has %s of %s%s"
         .formatted(

@@ -26,11 +26,14 @@ import java.util.stream.Stream;
  * applied spec. But the next restart of those pods would truncate or drop files that now hold
  * records.
  *
- * @param problem the field, its values and the fix; completes a sentence about the namespace
+ * @param problem a text that names the field, its values and the fix. In a message, it follows the
+ *     name of the namespace
  */
 public record RevertedStorage(String namespace, String problem) {
 
-  /** Returns the namespaces for which a rack's ConfigMap must not change to the spec. */
+  /**
+   * Returns the namespaces that would lose records if the spec were written to a rack's ConfigMap.
+   */
   public static Stream<RevertedStorage> find(ObservedCluster observed, DisruptionState state) {
     ClusterSpec spec = observed.spec();
     ClusterSpec applied = observed.resource().appliedSpec().orElse(spec);

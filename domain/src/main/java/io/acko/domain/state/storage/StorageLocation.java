@@ -10,7 +10,8 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Where a file, device or directory of the server is stored, wherever its volume is mounted.
+ * Where a file, device or directory of the server is stored. The location does not depend on where
+ * the volume is mounted.
  *
  * @param volume the name of the volume; empty for the container's own file system
  * @param path the path inside the volume, or on the Kubernetes node for a hostPath volume
@@ -19,13 +20,13 @@ public record StorageLocation(Medium medium, String volume, String path) {
 
   /** How long the contents last. */
   public enum Medium {
-    /** Every pod with the same name finds them. */
+    /** Every pod with the same name finds the contents. */
     PVC,
-    /** A new pod finds them only if it is scheduled on the same Kubernetes node. */
+    /** A new pod finds the contents only if it is scheduled on the same Kubernetes node. */
     HOST_PATH,
-    /** They are deleted with the pod. */
+    /** The contents are deleted with the pod. */
     EMPTY_DIR,
-    /** They are deleted with the container, or cannot be written at all. */
+    /** The contents are deleted with the container, or cannot be written at all. */
     CONTAINER
   }
 

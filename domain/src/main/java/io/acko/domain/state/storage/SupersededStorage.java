@@ -24,11 +24,15 @@ import java.util.TreeMap;
  *
  * <p>If the user edits the spec again during a rolling restart, some pods run a configuration that
  * neither the applied spec nor the current spec describes. The operator still needs to know their
- * data files, to decide whether a restart keeps their records. It stores them in an annotation of
- * the rack's ConfigMap, in the same write that replaces the configuration file.
+ * data files, to decide whether a restart keeps their records. The operator records the file
+ * settings in an annotation of the rack's ConfigMap, in the same write that replaces the
+ * configuration file.
  */
 public final class SupersededStorage {
-  /** Followed by the hash of the configuration. The value has its namespaces. */
+  /**
+   * The prefix of the annotation key, which ends with the hash of a configuration. The annotation's
+   * value holds the namespace sections of that configuration.
+   */
   private static final String PREFIX = PersistedKey.SUPERSEDED_CONFIG.key();
 
   private SupersededStorage() {}
@@ -53,7 +57,10 @@ public final class SupersededStorage {
     return JsonObject.ofTexts(annotations);
   }
 
-  /** Returns the storage that a pod started with; empty if its ConfigMap has no record of it. */
+  /**
+   * Returns the storage that a pod started with; empty if its ConfigMap does not record that
+   * storage.
+   */
   public static Optional<List<NamespaceStorage>> of(ObservedCluster observed, ObservedPod pod) {
     String file = files(observed, pod.rack()).get(pod.runningHash());
     if (file == null || !(ConfParser.parse(file) instanceof Reading.Known(ConfFile conf))) {
@@ -67,7 +74,9 @@ public final class SupersededStorage {
     return hasSameMounts ? Optional.of(NamespaceStorage.in(conf, volumes)) : Optional.empty();
   }
 
-  /** Returns the recorded files and the present one, by their hash. */
+  /**
+   * Returns the configuration files in the annotations and the ConfigMap's current file, by hash.
+   */
   private static SortedMap<String, String> files(ObservedCluster observed, int rack) {
     JsonObject configMap =
         observed

@@ -64,8 +64,8 @@ public record UnusedStorage(ObservedCluster observed, Rack rack) {
   }
 
   /**
-   * Returns the PVCs that were never bound and differ from the spec, also those of a former cluster
-   * with this name. One that a user has prepared is left alone.
+   * Returns the PVCs that were never bound and differ from the spec. This includes the PVCs of a
+   * former cluster with the same name. A PVC that a user has prepared is left out.
    */
   public List<ObservedObject> outdatedPvcs() {
     return podNames()

@@ -30,7 +30,10 @@ public record VolumeInitMarker(String text, SortedSet<String> volumes) {
     volumes = Collections.unmodifiableSortedSet(new TreeSet<>(volumes));
   }
 
-  /** Returns the marker of the existing StatefulSet, or the one for a new StatefulSet. */
+  /**
+   * Returns the marker of the existing StatefulSet, or a new marker if the StatefulSet does not
+   * exist yet.
+   */
   public static Optional<VolumeInitMarker> of(
       ClusterResource owner, Rack rack, Optional<ObservedObject> set) {
     return set.map(VolumeInitMarker::on).orElseGet(() -> fresh(owner, rack));

@@ -17,9 +17,9 @@ import java.util.List;
 public sealed interface VolumeInitState {
   /** Why a volume must be erased. */
   enum Task {
-    /** It is new. */
+    /** The volume is new. */
     INIT("new", "initialising"),
-    /** A scaled-down pod used it, and the user has approved its reuse. */
+    /** A scaled-down pod used the volume, and the user has approved its reuse. */
     WIPE("discarded", "wiping");
 
     private final String due;
@@ -45,7 +45,10 @@ public sealed interface VolumeInitState {
   /** The first pod with this marker will erase the volume. */
   record Pending(Task task, String mark) implements VolumeInitState {}
 
-  /** The pod may be erasing the volume. No server has started on it since it became pending. */
+  /**
+   * The pod may be erasing the volume. No server has started on the volume since its state became
+   * {@link Pending}.
+   */
   record InProgress(Task task, String mark, Uid pod) implements VolumeInitState {}
 
   /** The pod's server may have written to the volume. */

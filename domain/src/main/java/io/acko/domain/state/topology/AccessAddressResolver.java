@@ -29,12 +29,15 @@ public record AccessAddressResolver(ObservedCluster observed) {
   /** An IP address or host name. It is written to aerospike.conf, so nothing else is accepted. */
   private static final Pattern ADDRESS = Pattern.compile("[0-9A-Za-z.:-]{1,253}");
 
-  /** Keeps the ConfigMap below its size limit of 1 MiB. */
+  /**
+   * The maximum number of Kubernetes nodes to list. It keeps the ConfigMap below its size limit of
+   * 1 MiB.
+   */
   private static final int MAX_NODES = 1000;
 
   /**
-   * Returns the placeholder values as space-separated {@code NAME=value} pairs; unknown if any of
-   * them is.
+   * Returns the placeholder values as space-separated {@code NAME=value} pairs; unknown if any
+   * value is unknown.
    */
   public Reading<String> of(ObservedPod pod) {
     return pairs(
@@ -92,7 +95,10 @@ public record AccessAddressResolver(ObservedCluster observed) {
         .orElse(header);
   }
 
-  /** The nodes that run pods come first, so that the limit does not drop them. */
+  /**
+   * Returns one line for each Kubernetes node, up to {@link #MAX_NODES}. Nodes that run pods of the
+   * cluster are selected first, so that they are never left out.
+   */
   private String nodeLines(List<KubernetesNodeAddresses> nodes, List<AccessAddressSource> sources) {
     List<String> used = observed.pods().stream().flatMap(pod -> pod.nodeName().stream()).toList();
     return nodes.stream()
@@ -117,7 +123,10 @@ public record AccessAddressResolver(ObservedCluster observed) {
     return pairs.known().map(text -> (key + " " + text).strip() + "\n").orElse("");
   }
 
-  /** Omits the placeholders for which {@code address} or {@code port} is empty. */
+  /**
+   * Builds the {@code NAME=value} pairs. It omits the placeholders for which {@code address} or
+   * {@code port} is empty.
+   */
   private static Reading<String> pairs(
       List<AccessAddressSource> sources,
       Function<AccessAddressSource, Optional<Reading<String>>> address,

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  *
  * @param templateHash see {@link ObjectNames#TEMPLATE_HASH}; empty if it is not known
  * @param revision the StatefulSet's {@code updateRevision}
- * @param adopted the pod spec hashes that count as equal to this one
+ * @param adopted declares a pod spec hash of the Go operator equal to a hash of this operator
  * @param blockedNodes the node block list; empty if there is none
  */
 public record DesiredRevision(
@@ -72,7 +72,7 @@ public record DesiredRevision(
   }
 
   /**
-   * Returns whether pods of the other revision differ from this one at most in their configuration.
+   * Returns whether both revisions have the same pod spec. Their server configurations may differ.
    */
   public boolean hasPodSpecOf(DesiredRevision other) {
     return podSpecHash.equals(other.podSpecHash)
@@ -90,8 +90,8 @@ public record DesiredRevision(
   }
 
   /**
-   * Returns the {@code spec.image} that the pod was created for, or the pod's own image if that
-   * spec is neither the current nor the applied one.
+   * Returns the {@code spec.image} that the pod was created for. If the pod matches neither the
+   * current nor the applied spec, returns the pod's own image.
    */
   public String requestedImage(ClusterResource resource, ObservedPod pod) {
     return resource
@@ -172,7 +172,10 @@ public record DesiredRevision(
         && !hasSameTemplateHash(pod);
   }
 
-  /** A change that is applied in place makes a new revision, but keeps this hash. */
+  /**
+   * Returns whether the pod has this revision's template hash. A change that is applied without a
+   * restart creates a new StatefulSet revision, but keeps the template hash.
+   */
   private boolean hasSameTemplateHash(ObservedPod pod) {
     return !templateHash.isEmpty() && templateHash.equals(pod.revision().templateHash());
   }

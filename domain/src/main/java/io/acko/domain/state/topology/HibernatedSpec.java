@@ -26,20 +26,25 @@ import java.util.TreeMap;
  * Postpones edits of a hibernated cluster until it has resumed (ADR 0042).
  *
  * <p>Hibernation stops all pods and keeps their PVCs. The cluster resumes with the spec with which
- * it stopped, apart from the edits that {@link ResumeSpec} allows. That spec is {@code
- * status.appliedSpec}, because hibernation starts only after every rollout has finished. The
- * StatefulSets have a copy in an annotation, in case the status is lost.
+ * it stopped, apart from the edits that {@link ResumeSpec} allows. The spec with which it stopped
+ * is {@code status.appliedSpec}, because hibernation starts only after every rollout has finished.
+ * The StatefulSets have a copy in an annotation, in case the status is lost.
  */
 public final class HibernatedSpec {
   /** A placeholder for the UIDs of the stopped pods, which matches no new pod. */
   private static final Uid GONE = new Uid("gone");
 
-  /** The API server limits the annotations of an object to 256 KiB. */
+  /**
+   * The maximum length of the copy of the spec. The API server limits the annotations of an object
+   * to 256 KiB.
+   */
   private static final int MAX_LENGTH = 200_000;
 
   private HibernatedSpec() {}
 
-  /** Returns the observation with the spec that is in effect, which is all that policies see. */
+  /**
+   * Returns the observation with the spec that is in effect. Policies see only this observation.
+   */
   public static ObservedCluster inEffect(ObservedCluster stored, Instant now) {
     ObservedCluster observed = withRestoredStatus(stored, now);
     ClusterResource resource = observed.resource();
@@ -120,7 +125,7 @@ public final class HibernatedSpec {
   /**
    * Restores a lost status from the copy of the spec on the StatefulSets. Without the hibernation
    * state, the cluster would resume with the requested spec and its nodes would not wait for each
-   * other. The first one would accept writes for records that it lacks.
+   * other. The first node would accept writes for records that it lacks.
    */
   private static ObservedCluster withRestoredStatus(ObservedCluster observed, Instant now) {
     ClusterStatus status = observed.status();

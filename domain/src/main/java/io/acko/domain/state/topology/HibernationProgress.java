@@ -29,8 +29,8 @@ public final class HibernationProgress {
   }
 
   /**
-   * Returns whether the pods do not yet run the spec. A cluster resumes with one spec, so that must
-   * be the one with which every pod has stopped.
+   * Returns whether hibernation must wait because the pods do not yet run the spec. All pods resume
+   * with the same spec, so they must all run that spec when they stop.
    */
   public static boolean awaitsRollout(ObservedCluster observed, PersistedOperatorState state) {
     RackTopology topology = RackTopology.of(observed);

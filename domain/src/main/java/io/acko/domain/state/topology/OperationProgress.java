@@ -64,8 +64,8 @@ public final class OperationProgress {
   }
 
   /**
-   * Returns the state with the operation updated, or removed if the spec has none. A finished
-   * operation does not change.
+   * Returns the state with the operation updated, or removed if the spec requests no operation. A
+   * finished operation does not change.
    */
   public static PersistedOperatorState update(
       PersistedOperatorState operatorState, ObservedCluster observed, Instant now) {
@@ -108,9 +108,9 @@ public final class OperationProgress {
   }
 
   /**
-   * Returns the pods that may be added to the operation. "All pods" means those of the first
-   * observation. That also covers an operation that ACKO left unfinished, because ACKO records no
-   * pending pods.
+   * Returns the pods that may be added to the operation. "All pods" means the pods that the cluster
+   * had when the operator first saw the operation. That also covers an operation that ACKO left
+   * unfinished, because ACKO records no pending pods.
    */
   private List<String> candidates(OperationState run) {
     if (!request.pods().isEmpty()) {
@@ -119,7 +119,10 @@ public final class OperationProgress {
     return run.pendingPods().isEmpty() ? RackTopology.of(observed).pods() : List.of();
   }
 
-  /** A missing pod will be created after the request, so it needs no restart. */
+  /**
+   * Queues the pod for a restart. A missing pod will be created after the request, so it needs no
+   * restart.
+   */
   private void enqueue(String name) {
     observed.pod(name).ifPresentOrElse(pod -> due.put(name, pod.uid()), () -> completed.add(name));
   }

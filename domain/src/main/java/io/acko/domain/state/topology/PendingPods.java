@@ -35,24 +35,29 @@ import java.util.stream.Stream;
 /**
  * Explains why pods do not run, naming the object and the cause.
  *
- * <p>Kubernetes reports some causes only in Events. They are read for one pod per StatefulSet, and
- * only while that pod is missing, was killed or has no IP address, so a running cluster causes no
- * requests.
+ * <p>Kubernetes reports some causes only in Events. The operator reads Events for one pod per
+ * StatefulSet, and only while that pod is missing, was killed or has no IP address. A running
+ * cluster therefore causes no requests for Events.
  */
 public final class PendingPods {
 
-  /** The StatefulSet controller reports these too, but they end without any action. */
+  /** Matches the pod creation errors of the StatefulSet controller that end without any action. */
   private static final Pattern TEMPORARY = Pattern.compile("is being deleted|already exists");
 
   /** Scheduler messages that refer to a PVC without naming it or the cause. */
   private static final Pattern UNBOUND = Pattern.compile("PersistentVolumeClaims|VolumeBinding");
 
-  /** A pod often waits for a moment, so only a longer wait needs a person. */
+  /**
+   * How long a new pod may wait before the wait is reported as a warning. Short waits are normal.
+   */
   public static final Duration NORMAL_WAIT = Duration.ofMinutes(1);
 
   private static final String ERROR = " failed error: ";
 
-  /** What this class and the StatefulSet controller put before the API server's answer. */
+  /**
+   * Matches the prefix that this class and the StatefulSet controller add to an error of the API
+   * server.
+   */
   private static final Pattern BEFORE_ANSWER =
       Pattern.compile("^StatefulSet \\S+ cannot create it: \\[?(failed to create PVC \\S+ )?");
 
@@ -110,7 +115,7 @@ public final class PendingPods {
     return !addTo(UnwatchedResourceQuery.NOTHING).isEmpty();
   }
 
-  /** Returns the known cause for each pod. A pod that is starting normally has none. */
+  /** Returns the known cause for each pod. A pod that is starting normally is left out. */
   public List<Problem> problems(Instant now) {
     List<Problem> all = new ArrayList<>();
     for (ObservedPod pod : observed.pods()) {
@@ -198,10 +203,10 @@ public final class PendingPods {
   }
 
   /**
-   * Returns whether the server failed to start earlier, but responds now. The pod shows that
-   * failure until it is ready, which includes migrations, and the user should not be advised to fix
-   * it again. Other crashes are still reported, because a successful start does not show that their
-   * cause is gone.
+   * Returns whether the server failed to start earlier, but responds now. The pod shows the old
+   * failure until it is ready, which is only after migrations. Meanwhile the user should not be
+   * advised to fix that failure again. Other crashes are still reported, because a successful start
+   * does not show that their cause is gone.
    */
   public static boolean isCured(ObservedCluster observed, ObservedPod pod) {
     return pod.isServerStarted()
@@ -287,7 +292,10 @@ public final class PendingPods {
                     .withSeverity(severityOfWait(pod, now)));
   }
 
-  /** Names the node even if the operator may not read it. */
+  /**
+   * Reports a pod in an unknown state if the operator cannot read its Kubernetes node. The message
+   * still names that node.
+   */
   private Optional<String> unreadNode(ObservedPod pod) {
     if (pod.nodeName().isEmpty() || pod.server() != ServerContainerState.UNKNOWN) {
       return Optional.empty();
@@ -349,7 +357,10 @@ public final class PendingPods {
     };
   }
 
-  /** The controller creates pods in order and stops at the first error. */
+  /**
+   * Returns the pod that the StatefulSet controller creates next. The controller creates pods in
+   * order and stops at the first error.
+   */
   private Optional<String> nextToCreate(RackStatefulSet set) {
     boolean ordered =
         set.object().body().text("spec", "podManagementPolicy").equals(Optional.of("OrderedReady"));
@@ -394,7 +405,8 @@ public final class PendingPods {
   }
 
   /**
-   * The StatefulSet controller gets the same answers as the operator, so the same advice applies.
+   * Reports a pod that the API server refused to create. The StatefulSet controller gets the same
+   * errors from the API server as the operator does, so the same advice applies.
    */
   private static Problem rejected(String pod, String error) {
     Problem problem = problem(Reason.POD_NOT_CREATED, pod, error);
@@ -431,7 +443,10 @@ public final class PendingPods {
         : Optional.empty();
   }
 
-  /** A failure is outdated once the pod exists or a later attempt has succeeded. */
+  /**
+   * Returns why the StatefulSet controller failed to create the pod. A failure is ignored once the
+   * pod exists or a later attempt has succeeded.
+   */
   private Optional<String> creationError(RackStatefulSet set, String name) {
     Optional<ObservedEvent> last =
         ObservedEvent.latest(
@@ -473,7 +488,10 @@ public final class PendingPods {
     return Optional.of(last.get().text());
   }
 
-  /** Prefers a warning, because a provisioner records a normal Event before each attempt. */
+  /**
+   * Explains from its Events why the PVC is not bound. A warning is preferred, because a
+   * provisioner records a normal Event before each attempt.
+   */
   private Optional<String> notBound(ObservedPod pod, ObservedObject pvc) {
     String state =
         "PVC " + pvc.ref().name() + " is " + pvc.body().text("status", "phase").orElse("Pending");
@@ -530,7 +548,10 @@ public final class PendingPods {
         : "is initializing";
   }
 
-  /** Describes a server for which a change waits, and that may never become ready by itself. */
+  /**
+   * Returns the message for a running server that blocks a change and may never become ready by
+   * itself.
+   */
   public static String mayHang(String pod) {
     return pod
         + " is running but not ready; if it hangs, kubectl delete pod "

@@ -31,7 +31,10 @@ public final class PodFailures {
                     problem.reason(), "Pod " + pod.name() + ": " + problem.text()));
   }
 
-  /** Returns whether a pod opened the breaker, and its desired revision has since started. */
+  /**
+   * Returns whether a pod's failure opened the circuit breaker, and a server has since started with
+   * that pod's desired revision.
+   */
   public static boolean hasRecovered(ObservedCluster observed) {
     return observed
         .status()
@@ -52,7 +55,10 @@ public final class PodFailures {
         .isPresent();
   }
 
-  /** Returns whether a server runs the pod's revision, or the whole cluster once did. */
+  /**
+   * Returns whether a server runs the pod's revision, or the whole cluster ran that revision
+   * earlier.
+   */
   public static boolean hasRun(ObservedCluster observed, ObservedPod pod) {
     return observed
             .resource()

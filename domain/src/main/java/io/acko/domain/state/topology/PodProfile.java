@@ -65,7 +65,7 @@ public enum PodProfile {
   }
 
   /**
-   * Returns the profile for a new StatefulSet: the least restricted one among the existing
+   * Returns the profile for a new StatefulSet: the least restricted profile among the existing
    * StatefulSets and PVCs. The new pods may reuse any of those PVCs, and should run like the other
    * racks.
    */
@@ -95,7 +95,10 @@ public enum PodProfile {
             .anyMatch(port -> config.number(port) < FIRST_UNPRIVILEGED_PORT);
   }
 
-  /** The kubelet applies {@code fsGroup} neither to a device nor to a directory of the host. */
+  /**
+   * Returns whether only root may be able to write to the volume. The kubelet applies {@code
+   * fsGroup} neither to a device nor to a directory of the host.
+   */
   private static boolean isOwnedByRoot(Volume volume) {
     return volume.isBlock() || (volume.isHostPath() && volume.isWritable());
   }

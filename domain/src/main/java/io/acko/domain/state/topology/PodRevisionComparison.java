@@ -64,8 +64,8 @@ public record PodRevisionComparison(
 
   /**
    * Returns the revision to compare the pod with. While the StatefulSet and the ConfigMap have
-   * different hashes, every new pod gets a mismatched file. Restarting it for that reason would
-   * loop forever.
+   * different hashes, every new pod gets a mismatched file. Restarting the pod for that reason
+   * would loop forever.
    */
   private static DesiredRevision expected(
       ObservedCluster observed, RackStatefulSet set, DesiredRevision desired, ObservedPod pod) {

@@ -19,12 +19,13 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * The pod spec hash, and the one list of the spec fields that restart pods through it. The restart
- * history and the field reference both use this list. The server configuration has its own hash.
+ * Computes the pod spec hash. A pod restarts when this hash changes. This class has the only list
+ * of the spec fields that the hash covers. The restart history and the field reference both use
+ * this list. The server configuration has its own hash.
  *
  * <p>The hash is frozen: a different hash of the same spec would restart every pod when the
- * operator is upgraded. It is taken over the JSON as written, not over the parsed values. A new
- * input must be empty for every spec that does not set the new field.
+ * operator is upgraded. The hash is computed from the JSON as written, not from the parsed values.
+ * A new input must be empty for every spec that does not set the new field.
  */
 public final class PodSpecHash {
 
@@ -104,7 +105,8 @@ public final class PodSpecHash {
   /**
    * Whether a change of this field restarts pods through the hash.
    *
-   * @param path below {@code spec} and without list indexes, such as {@code rackConfig.racks.zone}
+   * @param path the path of the field below {@code spec}, without list indexes, such as {@code
+   *     rackConfig.racks.zone}
    */
   public static boolean restartsPods(String path) {
     return fields().anyMatch(field -> isWithin(path, field))
@@ -182,7 +184,10 @@ public final class PodSpecHash {
     return mounts.stream().map(VolumeMount::document).toList();
   }
 
-  /** Only what the pod refers to: a larger PVC, for example, needs no restart. */
+  /**
+   * Returns the part of a volume source that is hashed, which is only what the pod refers to. A
+   * larger PVC, for example, needs no restart.
+   */
   private static JsonValue source(VolumeSource source) {
     return switch (source) {
       case VolumeSource.PvcTemplate pvc -> JsonObject.of("claim", pvc.mode());

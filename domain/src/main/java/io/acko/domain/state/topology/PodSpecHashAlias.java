@@ -32,7 +32,7 @@ public record PodSpecHashAlias(String foreign, String own) {
         .map(parts -> new PodSpecHashAlias(parts[0], parts[1]));
   }
 
-  /** Returns the desired annotations of a rack's StatefulSet, given the existing one. */
+  /** Returns the desired annotations of a rack's StatefulSet, given the existing StatefulSet. */
   public static JsonObject annotations(
       ClusterResource resource, Rack rack, Optional<ObservedObject> set) {
     return set.flatMap(there -> of(resource, rack, there))
@@ -67,7 +67,7 @@ public record PodSpecHashAlias(String foreign, String own) {
     return foreign + EQUALS + own;
   }
 
-  /** Returns whether the alias maps the pod's hash to the desired one. */
+  /** Returns whether the alias maps the pod's hash to the desired hash. */
   boolean makesEqual(String pods, String desired) {
     return own.equals(desired) && foreign.equals(pods);
   }

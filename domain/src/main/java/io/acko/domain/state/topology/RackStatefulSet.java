@@ -95,7 +95,8 @@ public record RackStatefulSet(
 
   /**
    * Returns the number of pods whose PVCs are in use. That includes hibernated pods, and members
-   * that were scaled down manually: no check has shown that the others have their records.
+   * that were scaled down manually. Those members count because no check has shown that the other
+   * nodes have their records.
    */
   public int retainedReplicas() {
     return Math.max(replicas, Math.max(hibernatedReplicas, stableReplicas));
@@ -119,7 +120,10 @@ public record RackStatefulSet(
     return name() + "-" + (replicas - 1);
   }
 
-  /** Returns the step that changes its replica count, provided it is still as observed. */
+  /**
+   * Returns the step that changes the replica count. The step fails if the StatefulSet has changed
+   * since it was observed.
+   */
   public WriteStep scaleTo(int count, String reason) {
     return new WriteStep.Scale(object.ref(), replicas, count, WritePrecondition.of(object), reason);
   }
@@ -146,7 +150,10 @@ public record RackStatefulSet(
     return object.body().at(path).flatMap(JsonValue::asInteger);
   }
 
-  /** Returns whether {@code kubectl rollout restart} was run since this pod of it was created. */
+  /**
+   * Returns whether {@code kubectl rollout restart} was run on this StatefulSet after it created
+   * the pod.
+   */
   public boolean isAskedToRestart(ObservedPod pod) {
     return DesiredRevision.annotation(object.body(), "kubectl.kubernetes.io/restartedAt")
             .flatMap(Timestamps::parse)

@@ -68,7 +68,7 @@ public record RackTopology(List<RackStatefulSet> statefulSets) {
     return statefulSets.stream().filter(set -> set.name().equals(name)).findFirst();
   }
 
-  /** Returns whether a StatefulSet retains fewer replicas, or is gone. */
+  /** Returns whether a StatefulSet retains fewer than {@code replicas} pods, or is gone. */
   public boolean isScaledBelow(String name, int replicas) {
     return named(name).filter(set -> set.retainedReplicas() >= replicas).isEmpty();
   }
@@ -85,7 +85,7 @@ public record RackTopology(List<RackStatefulSet> statefulSets) {
     return List.copyOf(pods);
   }
 
-  /** Returns the rack of a pod, or the implicit rack if the spec no longer lists it. */
+  /** Returns the rack of a pod, or the implicit rack if the spec no longer lists the pod's rack. */
   public Rack rackOf(String pod) {
     return forPod(pod).flatMap(RackStatefulSet::rack).orElse(Rack.IMPLICIT);
   }

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 /**
  * The members of one rack that a user or another controller has removed, by deleting the rack's
  * StatefulSet or by scaling it down. No check has shown that the other Aerospike nodes have their
- * records, so the operator restores them.
+ * records, so the operator restores the removed pods.
  *
  * @param rack the rack ID
  * @param pods the names of the removed pods
@@ -61,7 +61,8 @@ public record RemovedMembers(int rack, List<String> pods, boolean deleted) {
 
   /**
    * Returns the replica count with which a rack has all members of the last stable cluster. A
-   * status that the Go operator wrote names no members, so the size of the applied spec stands in.
+   * status that the Go operator wrote names no members, so the size of the applied spec is used
+   * instead.
    */
   public static int memberCount(ObservedCluster observed, int rack) {
     PersistedOperatorState stored = observed.storedState();

@@ -67,17 +67,19 @@ final class ResumeSpec {
           any("monitoring.", "exporterImage", "resources", "env"));
 
   /**
-   * A field that follows the requested spec.
+   * A field whose edit can apply during a resume.
    *
-   * @param path below {@code spec}; {@code racks[id]} pairs the items of a list by that key
-   * @param accepts judges the change from the stopped value to the requested one
+   * @param path the path of the field below {@code spec}. In {@code racks[id]}, {@code id} is the
+   *     key by which the list items of the two specs are matched
+   * @param accepts decides whether the edit applies, given the value at hibernation and the
+   *     requested value
    */
   private record Field(
       String path, BiPredicate<Optional<JsonValue>, Optional<JsonValue>> accepts) {}
 
   private ResumeSpec() {}
 
-  /** Returns the stopped spec with the edits that any resume may need. */
+  /** Returns the spec with which the cluster stopped, plus the edits that always apply. */
   static JsonObject of(JsonObject stopped, JsonObject requested) {
     JsonObject spec = requested;
     for (String section : HELD) {
@@ -86,14 +88,15 @@ final class ResumeSpec {
     return take(ALWAYS, spec, requested);
   }
 
-  /** Adds the edits that can cure a pod that does not start. */
+  /** Adds the edits that can fix a pod that does not start. */
   static JsonObject withCures(JsonObject spec, JsonObject requested) {
     return take(CURES, spec, requested);
   }
 
   /**
-   * Returns the server settings that can fix a failed start. They include memory limits, at which a
-   * starting server aborts, but not storage limits, which it ignores (server 8.1.2).
+   * Returns the server settings that can fix a failed start. Memory limits are included, because a
+   * starting server aborts when it reaches them. Storage limits are left out, because a starting
+   * server ignores them (server 8.1.2).
    */
   private static List<Field> serverCures(String config) {
     String namespace = config + "namespaces[name].";
@@ -109,7 +112,10 @@ final class ResumeSpec {
             new Field(namespace + "storage-engine.data-size", ResumeSpec::isInBoth)));
   }
 
-  /** A server aborts on a full file system. Validation rejects a smaller size. */
+  /**
+   * Returns the field for the size of a PVC. A larger PVC can fix a start, because a server aborts
+   * on a full file system. Validation rejects a smaller size.
+   */
   private static Field pvcSize(String storage) {
     return new Field(storage + "volumes[name].source.persistentVolume.size", ResumeSpec::isInBoth);
   }
@@ -138,7 +144,9 @@ final class ResumeSpec {
     return image.substring(image.lastIndexOf('/') + 1).replaceFirst("^[^:@]*", "");
   }
 
-  /** Zero, the default, is no limit. */
+  /**
+   * Returns whether the requested budget is larger or unlimited. Zero, the default, means no limit.
+   */
   private static boolean isLargerBudget(
       Optional<JsonValue> stopped, Optional<JsonValue> requested) {
     BigInteger before = bytes(stopped);
