@@ -33,7 +33,8 @@ public final class ComputationCache {
   }
 
   /**
-   * Returns the result, and computes it only if neither this reconcile nor the previous one has.
+   * Returns the result of a computation. The computation runs only if its result is not cached from
+   * this reconcile or the previous reconcile.
    */
   public <T> T get(Computation<T> computation) {
     return find(current, computation)

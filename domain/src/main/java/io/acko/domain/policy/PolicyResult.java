@@ -22,9 +22,9 @@ public sealed interface PolicyResult {
    * Steps to execute.
    *
    * @param stateAlways the operator state to store whatever the outcome; empty to keep the observed
-   *     one
+   *     state
    * @param stateOnSuccess the operator state to store if all steps succeed; empty to keep the
-   *     observed one
+   *     observed state
    */
   record Apply(
       List<WriteStep> steps,
@@ -64,7 +64,7 @@ public sealed interface PolicyResult {
     return new Fail(new Failure.InvalidSpec(violations));
   }
 
-  /** Returns a wait that a watch event ends. */
+  /** Returns a wait that is checked again when a watch event arrives. */
   static PolicyResult waitFor(Reason reason, String message) {
     return new Wait(new WaitReason(reason, message, Optional.empty()));
   }

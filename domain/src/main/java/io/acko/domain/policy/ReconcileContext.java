@@ -113,7 +113,7 @@ public record ReconcileContext(
    *
    * <p>A hibernated cluster resumes with the spec with which it stopped, and later edits wait until
    * it runs again. Those edits are validated during the hibernation, so that the user sees errors.
-   * They are left out during the resume, so that they cannot block it.
+   * They are not validated during the resume, so that an invalid edit cannot block the resume.
    */
   public ValidatedSpec validation() {
     if (resource().deleting()) {

@@ -76,7 +76,7 @@ enum Dependency {
     };
   }
 
-  /** Returns whether both steps belong to racks, and to different ones. */
+  /** Returns whether the two steps belong to two different racks. */
   static boolean inDifferentRacks(WriteStep one, WriteStep other, ReconcileContext context) {
     return rack(one.target(), context)
         .flatMap(rack -> rack(other.target(), context).filter(id -> !id.equals(rack)))

@@ -47,8 +47,8 @@ import java.util.stream.Stream;
 /** Derives the circuit breaker state, status, events and requeue time from the step outcomes. */
 final class OutcomeEvaluator {
   /**
-   * How long a half-open circuit breaker waits for a planned restart or removal to start before it
-   * judges its trial.
+   * How long the trial of a half-open circuit breaker continues while a planned restart or removal
+   * has not started.
    */
   private static final Duration DISRUPTION_START = Duration.ofMinutes(1);
 
@@ -132,8 +132,9 @@ final class OutcomeEvaluator {
 
   /**
    * Sets the retry time of a failed write. If the failure started a backoff of the circuit breaker,
-   * the write is retried when that backoff ends. If a backoff was already running, the write gets
-   * its own delay, unless it protects the pods.
+   * the write is retried when that backoff ends. If the breaker was already backing off, the write
+   * gets its own delay. A write that protects the pods is retried at the end of the breaker's
+   * backoff in both cases.
    */
   private WriteRetry counted(
       WriteRetry retry, ReconcileDecision decision, CircuitBreaker breaker, Instant now) {
@@ -197,8 +198,8 @@ final class OutcomeEvaluator {
 
   /**
    * Returns the failure of a write that protects the pods, such as a PDB update. Normally the
-   * circuit breaker reports failed writes. This problem covers the times when it does not: while
-   * the spec is not being applied, and during a backoff.
+   * circuit breaker reports failed writes. The breaker does not report them during a backoff, or
+   * while the spec is not being applied. The returned problem covers those times.
    */
   private static Optional<Problem> protectionFailure(
       ReconcileDecision decision, List<StepOutcome> outcomes) {

@@ -45,7 +45,8 @@ final class PdbClosingCheck {
             .flatMap(step -> writtenPdb(step, decision).stream())
             .findFirst()
             .or(() -> before);
-    // A write that closes the PDB gives the answer itself, and must not wait for a dry run.
+    // If the PDB is closed or is about to be closed, no dry run is needed. The real write shows
+    // whether admission allows it, and must not be delayed.
     if (after.isEmpty() || PdbManifest.blocksEvictions(after.get())) {
       return Optional.empty();
     }
@@ -65,7 +66,10 @@ final class PdbClosingCheck {
         : Optional.empty();
   }
 
-  /** Returns what the write of a closed PDB has shown, or else what the dry run has shown. */
+  /**
+   * Returns whether admission allows the closed PDB. If this reconcile tried to write a closed PDB,
+   * the outcome of that write decides. Otherwise the dry run decides.
+   */
   static PdbClosing result(ReconcileDecision decision, List<StepOutcome> outcomes) {
     return decision.plan().attempts(outcomes).stream()
         .filter(

@@ -31,9 +31,9 @@ import java.util.stream.Stream;
  *       steps that depend on it.
  * </ol>
  *
- * <p>Rule 2 ignores optional steps. It also ignores the retry of a failed write that the policy
- * does not depend on, and postpones that retry. Otherwise one write that keeps failing would stop a
- * rollout.
+ * <p>Rule 2 ignores optional steps. It also ignores the retry of a failed write, unless the policy
+ * depends on that write. The ignored retry is postponed. Otherwise one write that keeps failing
+ * would stop a rollout.
  */
 final class PlanBuilder {
   private final ReconcileContext context;
@@ -93,7 +93,10 @@ final class PlanBuilder {
     evaluate(policy, new Placement(PlannedStep.Role.REQUIRED, List.of(dependencies), false));
   }
 
-  /** Adds steps that no failure or wait of the spec blocks. They follow the last accepted spec. */
+  /**
+   * Adds steps that run even if the current spec has failed or is waiting. They follow the last
+   * accepted spec.
+   */
   void addProtective(ReconcilePolicy policy, Dependency... dependencies) {
     evaluate(policy, new Placement(PlannedStep.Role.PROTECTIVE, List.of(dependencies), false));
   }
@@ -112,12 +115,12 @@ final class PlanBuilder {
         && (failure.isPresent() || !waits.isEmpty() || backingOff.stream().anyMatch(writesOne));
   }
 
-  /** Returns whether a step so far writes the ConfigMap of a rack. */
+  /** Returns whether a step that was already added writes the ConfigMap of a rack. */
   boolean writesConfigMap() {
     return steps.stream().anyMatch(one -> Dependency.CONFIG_MAP.matches(one.step(), context));
   }
 
-  /** Returns whether a step so far removes a pod. Such steps must end the plan. */
+  /** Returns whether a step that was already added removes a pod. Such steps must end the plan. */
   boolean removesPod() {
     return steps.stream().anyMatch(one -> one.step().removesPod());
   }
@@ -224,7 +227,9 @@ final class PlanBuilder {
     }
   }
 
-  /** Returns the steps so far, planned or backing off, that the policy depends on. */
+  /**
+   * Returns the earlier steps that the policy depends on, whether they are planned or backing off.
+   */
   private List<WriteStep> dependencies(Placement placement) {
     return Stream.concat(steps.stream().map(PlannedStep::step), backingOff.stream())
         .filter(
@@ -232,7 +237,7 @@ final class PlanBuilder {
         .toList();
   }
 
-  /** Returns whether steps so far keep the policy from changing the state (rule 2). */
+  /** Returns whether earlier steps keep the policy from changing the state (rule 2). */
   private boolean hasPrecedingSteps(Placement placement) {
     return !dependencies(placement).isEmpty()
         || steps.stream().anyMatch(one -> !one.isOptional() && !isRetry(one.step()));

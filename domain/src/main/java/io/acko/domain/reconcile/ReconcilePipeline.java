@@ -79,14 +79,22 @@ final class ReconcilePipeline {
 
   /** The mode of a cluster. If several apply, the last one in this list wins. */
   enum Mode {
-    /** The operator applies the spec. If it is invalid, it only protects and repairs. */
+    /**
+     * The operator applies the spec. If the spec is invalid, the operator only protects and repairs
+     * the running cluster.
+     */
     ACTIVE,
     /** All pods are stopped or are being stopped, so no policy may wait for an Aerospike node. */
     HIBERNATED,
     /**
-     * The operator only protects and repairs what runs, and does not apply the spec. Either the
-     * circuit breaker is open, or a dry run was rejected, or the breaker is backing off and the
-     * operator does not know which writes failed.
+     * The operator only protects and repairs what runs, and does not apply the spec. This mode
+     * applies in three cases:
+     *
+     * <ul>
+     *   <li>The circuit breaker is open.
+     *   <li>A dry run was rejected.
+     *   <li>The breaker is backing off, and the operator does not know which writes failed.
+     * </ul>
      */
     BLOCKED,
     /** The spec is paused, or deletion protection holds up a deletion. Nothing is repaired. */
@@ -103,9 +111,10 @@ final class ReconcilePipeline {
       case ACTIVE -> {
         validate(plan);
         protect(plan);
-        // The policies below wait for migrations, and a wait must not block this one.
+        // The policies below wait for migrations. Their waits must not block the policy that speeds
+        // up those migrations.
         plan.addProtective(new MigrationSpeedPolicy());
-        // Before every policy that can wait for the lost pod.
+        // This runs before every policy that can wait for the lost pod.
         replaceLostPod(plan);
         prepare(plan);
         converge(plan);
@@ -231,7 +240,7 @@ final class ReconcilePipeline {
     // server rejects its configuration.
     plan.add(new ServerRejectionPolicy());
     plan.add(new ScaleDownVerificationPolicy(), ALL_WRITES);
-    // Before restarts, because a dynamic change can make a restart unnecessary.
+    // This runs before restarts, because a dynamic change can make a restart unnecessary.
     plan.add(new DynamicConfigPolicy(), ALL_WRITES);
     plan.add(new RollingRestartPolicy(), ALL_WRITES);
     // This follows the rolling restart, because a resume may need its repairs. A hibernation starts

@@ -151,7 +151,8 @@ public final class ReconcilePlanner {
   }
 
   /**
-   * Replaces a plan that the API server rejected in a dry run with one that only protects the pods.
+   * Returns a plan that only protects the pods. It replaces a plan that the API server rejected in
+   * a dry run.
    */
   public ReconcileDecision reject(
       ReconcileDecision decision, Failure failure, ComputationCache cache) {
@@ -173,7 +174,9 @@ public final class ReconcilePlanner {
     return decision(context, inEffect, mode, evaluate(phases, context, inEffect, retries), breaker);
   }
 
-  /** Returns the closed PDB if this reconcile must find out whether a policy denies it. */
+  /**
+   * Returns the closed PDB if this reconcile must find out whether an admission policy denies it.
+   */
   public Optional<WriteStep.Apply> closedPdbToDryRun(ReconcileDecision decision) {
     return PdbClosingCheck.dryRun(decision);
   }
@@ -192,8 +195,8 @@ public final class ReconcilePlanner {
 
   /**
    * Returns whether only the failed writes wait during the breaker's backoff, while the rest of the
-   * spec is applied. That is impossible after an operator restart, which forgets those writes, and
-   * after the clock was set back.
+   * spec is applied. The result is false after an operator restart, because the operator no longer
+   * knows which writes failed. It is also false after the clock was set back.
    */
   private static boolean backsOffSingleWrites(
       CircuitBreaker breaker, WriteRetries retries, Instant now) {

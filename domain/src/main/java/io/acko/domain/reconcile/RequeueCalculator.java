@@ -273,7 +273,7 @@ final class RequeueCalculator {
 
   /**
    * Returns the age of a timestamp divided by {@code parts}. If the timestamp is in the future
-   * because the clock was set back, returns the whole time until then.
+   * because the clock was set back, returns the whole time until the timestamp.
    */
   private static Duration partOfAge(Instant time, Instant now, int parts) {
     Duration age = Duration.between(time, now);

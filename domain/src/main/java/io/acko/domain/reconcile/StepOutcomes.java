@@ -80,7 +80,9 @@ final class StepOutcomes {
                     && steps.get(i) instanceof WriteStep.RestartPod);
   }
 
-  /** Returns whether an info command of the plan got no answer, and no node rejected one. */
+  /**
+   * Returns whether an info command of the plan got no answer, and no node rejected any command.
+   */
   static boolean lacksInfoResponse(ReconcileDecision decision, List<StepOutcome> outcomes) {
     List<WriteStep> steps = decision.plan().inRunOrder(outcomes);
     return outcomes.stream()

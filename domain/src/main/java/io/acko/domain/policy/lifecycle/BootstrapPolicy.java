@@ -63,14 +63,16 @@ public final class BootstrapPolicy implements ReconcilePolicy {
             JsonObject.of(
                 "spec", settings.restoreSpec(context.resource().key().name(), mayStartEmpty)));
     if (restore.isEmpty()) {
-      // If another AerospikeRestore has this name, the write would fail and count in the circuit
-      // breaker. It is skipped, and a status condition reports the collision.
+      // If an unrelated AerospikeRestore already has this name, the write would fail, and the
+      // circuit breaker would count the failure. The write is therefore skipped, and a status
+      // condition reports the collision.
       return BootstrapState.restoreWithItsName(context.observed()).isPresent()
           ? List.of()
           : context.apply(manifest);
     }
     if (!settings.hasSourceOf(restore.get().spec())) {
-      // The source is immutable. The next reconcile creates the restore again.
+      // The source of an AerospikeRestore is immutable, so the restore is deleted. The next
+      // reconcile creates it with the new source.
       return List.of(delete(context, restore.get().metadata()));
     }
     return restore.get().spec().job().equals(BackupJobSettings.read(settings.job()))

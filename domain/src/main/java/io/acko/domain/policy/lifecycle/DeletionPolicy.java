@@ -38,7 +38,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
     ClusterResource resource = context.resource();
     boolean hasFinalizer = resource.finalizers().contains(ObjectNames.FINALIZER);
     if (!resource.deleting()) {
-      // A protected cluster gets the finalizer from the previous policy.
+      // A cluster with deletion protection gets the finalizer from DeletionProtectionPolicy.
       if (hasFinalizer || resource.lifecycle().isProtected() || !isNeeded(context)) {
         return new PolicyResult.InSync();
       }
@@ -55,8 +55,9 @@ public final class DeletionPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Returns whether the cluster was deleted but keeps running because of deletion protection. That
-   * excludes foreground and orphan deletion, in which the garbage collector takes its objects away.
+   * Returns whether the cluster was deleted but keeps running because of deletion protection. The
+   * result is false for foreground and orphan deletion, because the garbage collector then deletes
+   * or orphans the cluster's objects.
    */
   public static boolean keepsRunning(ObservedCluster observed) {
     ClusterResource resource = observed.resource();
@@ -70,8 +71,9 @@ public final class DeletionPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Only PVC deletion needs the finalizer. Without one, the cluster and its namespace can be
-   * deleted while the operator is not running.
+   * Returns whether the cluster needs the finalizer, so that the operator can delete its PVCs.
+   * Without a finalizer, the cluster and its namespace can be deleted while the operator is not
+   * running.
    */
   private static boolean isNeeded(ReconcileContext context) {
     ClusterSpec spec = context.spec();

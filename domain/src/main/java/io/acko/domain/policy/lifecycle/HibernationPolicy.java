@@ -110,8 +110,9 @@ public final class HibernationPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Raises min-cluster-size to the full size first, so that once one node has stopped the others
-   * accept no clients, however long they keep running.
+   * Returns the steps that stop all pods. With several servers, the first step raises
+   * min-cluster-size to the number of servers. As soon as one server has stopped, the others then
+   * refuse clients, however long they keep running.
    */
   private static List<WriteStep> stopAll(ReconcileContext context) {
     List<AerospikeEndpoint> servers = context.observed().servers();

@@ -132,8 +132,9 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
     }
     String repair = "; " + PendingPods.remedy(failing.getFirst());
     DataLossOverride override = DataLossOverride.of(context.resource());
-    // To allow data loss, the user needs a change ID that only this message shows. If the user has
-    // already set the annotation, the message therefore always includes the hint.
+    // To allow data loss, the user needs a change ID that only this message shows. If the
+    // annotation already has a value, the user is trying to allow the loss, so the message always
+    // includes the ID.
     if (override.value().isEmpty() && !mayNeedDataLoss(missing)) {
       return repair;
     }
@@ -143,10 +144,14 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   /**
-   * Returns whether the status should propose to resume without the failing pods. That gives up the
-   * records of all of them, so it is not proposed while one of them can be fixed. It is also not
-   * proposed if all of several servers fail, because they probably share one cause. Damaged storage
-   * is the exception.
+   * Returns whether the status should propose to resume without the failing pods. Such a resume
+   * gives up the records of all failing pods. It is not proposed in two cases:
+   *
+   * <ul>
+   *   <li>The user can fix one of the failing pods.
+   *   <li>The cluster has several members and all of them fail, so they probably share one cause.
+   *       This case does not apply if they all have damaged storage.
+   * </ul>
    */
   private boolean mayNeedDataLoss(List<String> missing) {
     // A crash still counts while the kubelet restarts the container, so that the message does not
@@ -178,8 +183,8 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   /**
-   * Lowers min-cluster-size on the ready servers. {@code MinClusterSizePolicy} takes over
-   * afterwards, and corrects the others.
+   * Ends the resume, and lowers min-cluster-size on the ready servers. {@code MinClusterSizePolicy}
+   * takes over afterwards, and corrects the value on the other servers.
    */
   private PolicyResult done() {
     List<AerospikeEndpoint> servers = context.observed().servers();

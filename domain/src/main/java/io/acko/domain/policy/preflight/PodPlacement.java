@@ -124,7 +124,10 @@ record PodPlacement(
         && appliedRevision.flatMap(revision -> pod.filter(revision::hasPodSpecOf)).isPresent();
   }
 
-  /** Adds what must be read to place these pods with any of these constraints. */
+  /**
+   * Extends the query with the objects that are needed to predict where these pods can run under
+   * the {@code desired} constraints.
+   */
   static UnwatchedResourceQuery addTo(
       UnwatchedResourceQuery query,
       ObservedCluster observed,
@@ -174,7 +177,9 @@ record PodPlacement(
         .isPresent();
   }
 
-  /** Returns the constraints that leave no node; empty if the pod can be scheduled. */
+  /**
+   * Returns the constraints that rule out every Kubernetes node; empty if the pod can be scheduled.
+   */
   Optional<String> obstacle() {
     Optional<String> missingClass =
         after().priorityClass().filter(facts.missingPriorityClasses()::contains);
@@ -255,8 +260,8 @@ record PodPlacement(
               node -> membersBeside(node, term) == 0));
     }
     // A zone or node that was added after the pod was scheduled can violate the spread, so the pods
-    // are counted again. That is skipped if the selectors of the pod and the template differ,
-    // because it is then unknown which nodes the scheduler counts.
+    // are counted again. The recount is skipped if the template changes the pod's node selector or
+    // node affinity. It is then unknown which nodes the scheduler counts.
     boolean recounts =
         stopsNow
             && after().nodeSelector().equals(before().nodeSelector())
@@ -274,8 +279,9 @@ record PodPlacement(
     all.add(
         new Constraint(
             "is ready and not cordoned", stopsNow, node -> schedulable.contains(name(node))));
-    // The operator reads the pods of only some nodes, and a restart relies only on those nodes. For
-    // a spec change, the preflight pod shows whether another node has room.
+    // The operator knows the free resources of only some Kubernetes nodes. Just before a restart,
+    // it assumes that the pod cannot move to any other node. For a spec change, the preflight pod
+    // shows whether another node has room.
     all.add(
         new Constraint(
             "is among the " + facts.pods().size() + " whose free room was read",
@@ -384,7 +390,8 @@ record PodPlacement(
             .ifPresent(domain -> members.computeIfAbsent(domain, _ -> membersBeside(node, spread)));
       }
     }
-    // These fields make the scheduler count other pods or nodes, so only the label is required.
+    // With these fields, the scheduler counts different pods or nodes than this class does. The
+    // check then requires only that the node has the topology label.
     if (spread.has("matchLabelKeys") || spread.has("nodeTaintsPolicy", "Honor")) {
       return node -> domain(node, spread).isPresent();
     }

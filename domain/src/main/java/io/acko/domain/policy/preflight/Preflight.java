@@ -50,8 +50,8 @@ import java.util.stream.Stream;
  * Afterwards, the hashes on the StatefulSet show that the change needs no further test.
  *
  * <p>There may be no room for an extra pod, so the pod has several variants with different
- * resources, called sizes. The operator creates the first size that the API server admits. If that
- * is the full-size pod and it cannot be scheduled, a small pod runs the test. The full-size pod
+ * resources, called sizes. The operator creates the first size that the API server admits. If the
+ * full-size pod is admitted but cannot be scheduled, a small pod runs the test. The full-size pod
  * stays Pending, so that {@link PodPlacement} can read the scheduler's reason and an autoscaler can
  * add a node.
  *
@@ -62,7 +62,7 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   /** The start of the message of a failed preflight. */
   private static final String FAILED = "Preflight failed, change not applied: ";
 
-  /** The end of the message if the cause may not be part of the change. */
+  /** The end of the failure message, used if the failure may be unrelated to the change. */
   private static final String WAY_OUT =
       ". If this concerns only the preflight pod, set spec.lifecycle.preflight to false to apply the change untested";
 
@@ -102,7 +102,10 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
         : query;
   }
 
-  /** Returns why the spec is applied although a preflight has not passed; empty if all have. */
+  /**
+   * Returns why the spec is applied although a preflight has not passed; empty if all preflights
+   * have passed.
+   */
   public static Optional<String> skipReason(ObservedCluster observed) {
     List<Preflight> all = ofUntested(observed, new ComputationCache());
     if (!all.isEmpty() && isBroken(observed, RackTopology.of(observed))) {
@@ -111,7 +114,10 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
     return all.stream().flatMap(one -> one.skipReason().stream()).findFirst();
   }
 
-  /** Returns whether admission has refused a pod, and might admit another. */
+  /**
+   * Returns whether the failure is an admission error that a preflight pod of another size might
+   * avoid.
+   */
   public static boolean isRefusal(Failure failure) {
     return REFUSALS.contains(failure.reason());
   }
@@ -139,7 +145,7 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
     }
     RackTopology topology = RackTopology.of(observed);
     // A rack that was removed from the spec also gets the change while it has pods. The preflights
-    // of the new racks test the change for it.
+    // of the new racks test the change on behalf of the removed rack.
     boolean replacesRacks =
         RemovedRacks.of(observed).stream().anyMatch(rack -> isUntested(observed, topology, rack));
     Map<String, Preflight> byName = new LinkedHashMap<>();
@@ -220,8 +226,8 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
 
   /**
    * Returns whether no server runs and the StatefulSets have no revision that is known to work.
-   * There is nothing to protect then, and the change may be the cure. A cluster that is only down
-   * for a moment, such as a single pod during a drain, keeps its protection.
+   * There is nothing to protect then, and the change may repair the cluster. A cluster that is only
+   * down for a moment, such as a single pod during a drain, keeps its protection.
    */
   private static boolean isBroken(ObservedCluster observed, RackTopology topology) {
     ClusterResource resource = observed.resource();
@@ -233,7 +239,10 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
                         set -> wasApplied(resource, set.id(), DesiredRevision.of(set.object())))));
   }
 
-  /** Returns the name of the pod that gives the result, or else of the next one to be created. */
+  /**
+   * Returns the name of the preflight pod that decides the result. If no such pod exists yet,
+   * returns the name of the pod to create next.
+   */
   public String name() {
     return manifest().ref().name();
   }
@@ -258,8 +267,8 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
 
   /**
    * Returns the preflight pod to create next, if any. If admission has refused the full-size pod
-   * for another reason than a quota, that pod is returned anyway. Its write then fails, which
-   * reports the rejection.
+   * for another reason than a quota, that pod is returned anyway. The attempt to create the pod
+   * then fails, and the operator reports the rejection as a failed write.
    */
   Optional<Manifest> nextPod() {
     Manifest fullSize = sizes.fullSize();
@@ -501,9 +510,9 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   }
 
   /**
-   * Returns whether the problem is the final result. A lack of room is not. Neither is a possibly
-   * unrelated problem while the server is still starting, because the server may yet reject the
-   * configuration.
+   * Returns whether the problem is the final result. A lack of room is never final. A problem that
+   * may be unrelated to the change is not final while the server is still starting, because the
+   * server may yet reject the configuration.
    */
   private boolean endsPreflight(PodProblem problem) {
     return !lacksRoom(manifest())

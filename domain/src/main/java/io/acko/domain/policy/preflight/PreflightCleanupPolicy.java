@@ -9,8 +9,8 @@ import java.util.List;
 
 /**
  * Deletes the preflight pods, which test a change before it is applied, when they are no longer
- * needed. That is when the change was applied, superseded or paused, or when the status has
- * recorded the failure. A retry therefore runs a new pod.
+ * needed. A pod is no longer needed when the change was applied, superseded or paused, or when the
+ * status has recorded the failure. A retry therefore runs a new pod.
  */
 public final class PreflightCleanupPolicy implements ReconcilePolicy {
   @Override

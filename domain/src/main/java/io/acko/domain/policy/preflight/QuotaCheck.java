@@ -55,8 +55,8 @@ record QuotaCheck(
   }
 
   /**
-   * Returns whether a rejection shows a quota that is below what the Kubernetes namespace uses. A
-   * stopped pod may then not be created again.
+   * Returns whether a rejection shows that the Kubernetes namespace already uses more than a quota
+   * allows. A stopped pod may then not be created again.
    */
   static boolean isOverdrawn(String rejection) {
     Matcher quoted = EXCEEDED.matcher(rejection);
@@ -106,7 +106,7 @@ record QuotaCheck(
         .filter(quota -> quota.map("spec").map("scopeSelector").isEmpty());
   }
 
-  /** Returns the first entry of a quota that has no room for what the changes add to all pods. */
+  /** Describes the first quota limit that would be exceeded once all pods have the changes. */
   Optional<String> obstacle() {
     return withoutScopes(facts)
         .flatMap(

@@ -32,7 +32,7 @@ public final class SchedulingCheck {
   private final ObservedCluster observed;
   private final List<Change> changes;
 
-  /** The constraints of a rack with which its pods were scheduled, and those of the spec. */
+  /** The scheduling constraints of a rack, before and after the spec change. */
   record Change(RackStatefulSet set, SchedulingConstraints before, SchedulingConstraints after) {
     /**
      * Returns the pods that the change would restart. That excludes the pods that a scale-down
@@ -48,7 +48,10 @@ public final class SchedulingCheck {
     this.changes = changes;
   }
 
-  /** Adds what the check needs. Nothing is read unless the constraints are about to change. */
+  /**
+   * Extends the query with the objects that the check needs. Nothing is read unless the constraints
+   * are about to change.
+   */
   public static UnwatchedResourceQuery addTo(
       UnwatchedResourceQuery query, ObservedCluster observed) {
     ClusterResource resource = observed.resource();
@@ -71,7 +74,7 @@ public final class SchedulingCheck {
         changes.stream().map(Change::after).toList());
   }
 
-  /** Returns the check of an observation that includes the answer to {@link #addTo}. */
+  /** Creates the check. The observation must include the objects that {@link #addTo} requested. */
   static SchedulingCheck of(ObservedCluster observed) {
     return new SchedulingCheck(
         observed, observed.unwatched().scheduling().isPresent() ? changes(observed) : List.of());
@@ -101,7 +104,9 @@ public final class SchedulingCheck {
     return changes;
   }
 
-  /** Returns the first pod that could not be scheduled again, and the constraint. */
+  /**
+   * Describes the first pod that could not be scheduled again, and the constraint that prevents it.
+   */
   Optional<String> obstacle(List<Preflight> preflights) {
     if (changes.isEmpty()) {
       return Optional.empty();

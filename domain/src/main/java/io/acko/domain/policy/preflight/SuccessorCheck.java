@@ -35,15 +35,15 @@ import java.util.TreeMap;
  * pod's successor. The successor is the pod that the StatefulSet creates in its place.
  *
  * <p>A quota, an admission policy or a Kubernetes node can have changed since the pod was created.
- * The pod then keeps running, but Kubernetes would not start it again. The API server answers for
- * admission, in a dry run of the real pod. {@link PodPlacement} answers for scheduling.
+ * The pod then keeps running, but Kubernetes would not start it again. A dry run of the real pod
+ * checks admission, and {@link PodPlacement} checks scheduling.
  *
- * <p>The answer can be wrong. A policy may treat the operator and the StatefulSet controller
+ * <p>The result can be wrong. A policy may treat the operator and the StatefulSet controller
  * differently, and an autoscaler adds a Kubernetes node only once a pod is Pending. For that reason
  * {@code spec.lifecycle.preflight: false} switches the check off.
  */
 public final class SuccessorCheck {
-  /** Ends every advice of a wait that the user can override. */
+  /** The text that is appended to the advice if the user can override the wait. */
   private static final String OVERRIDE =
       "set spec.lifecycle.preflight to false only if the pod would start after all, because it otherwise stays down";
 
@@ -53,9 +53,10 @@ public final class SuccessorCheck {
   private SuccessorCheck() {}
 
   /**
-   * Returns what must be asked before the decision is carried out; empty if it restarts no running
-   * pod, or was made with the answer. The question is asked twice for each restart: before it is
-   * recorded, and just before the pod is deleted.
+   * Returns the query that checks whether the pods to restart could start again. The result is
+   * empty if the decision restarts no running pod, or if its observation already has the answer.
+   * The query runs twice for each restart: before it is recorded, and just before the pod is
+   * deleted.
    */
   public static Optional<SuccessorQuery> query(ReconcileDecision decision) {
     ObservedCluster observed = decision.observed();
@@ -128,8 +129,8 @@ public final class SuccessorCheck {
 
   /**
    * Returns whether the answer to {@link #query} shows that the pod needs another Kubernetes node.
-   * Such a pod must restart alone. Each pod is judged by itself, so two of them could be promised
-   * the same free room.
+   * Such a pod must restart alone. The check looks at each pod separately, so it could count the
+   * same free resources for two pods.
    */
   public static boolean mustMove(ObservedCluster observed, String pod) {
     return observed

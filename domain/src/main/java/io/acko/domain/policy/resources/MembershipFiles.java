@@ -35,7 +35,7 @@ final class MembershipFiles {
     this.minimum = MinClusterSize.of(context.safety());
   }
 
-  /** Returns these entries from the data of a ConfigMap. */
+  /** Returns the membership entries from the data of a ConfigMap. */
   static JsonObject in(JsonObject data) {
     JsonObjectBuilder entries = JsonObject.build();
     KEYS.forEach(key -> entries.putText(key, data.text(key)));
@@ -71,9 +71,9 @@ final class MembershipFiles {
   /**
    * Returns whether the present entries can stay although the desired ones differ. While one pod
    * restarts, the other nodes often finish copying its records, and the desired min-cluster-size
-   * falls until the pod is back. Following that would cost three writes of every ConfigMap per
-   * restart. The entries therefore stay if they are strict enough and the running pods satisfy
-   * them.
+   * falls until the pod is back. Writing each of these changes would cost three writes of every
+   * ConfigMap per restart. The entries therefore stay if they are strict enough and the running
+   * pods satisfy them.
    */
   private boolean stillServes(JsonObject present, RequiredMembers desired) {
     if (context.operatorState().disruption().holders().isEmpty()) {
@@ -111,8 +111,8 @@ final class MembershipFiles {
   }
 
   /**
-   * Returns whether a new pod should wait for these members. If they are all down, that is useful
-   * only if their PVCs may have data.
+   * Returns whether a new pod should wait for these members. If they are all down, waiting is
+   * useful only if their PVCs may have data.
    */
   private boolean mayHoldData(List<String> members) {
     return context.observed().startedServers().stream()

@@ -88,8 +88,9 @@ public final class PvcPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Adds a missing Argo CD annotation to the PVC of a hibernated or scaled-down pod. Applying the
-   * manifest would also add the cluster UID label, which allows the deletion of the PVC.
+   * Adds a missing Argo CD annotation to the PVC of a hibernated or scaled-down pod. The step
+   * writes only the annotation. Applying the whole manifest would also add the cluster UID label,
+   * which allows the deletion of the PVC.
    */
   private static Optional<WriteStep> protectUnused(ReconcileContext context, Pvc pvc) {
     ObservedObject object = pvc.object();
@@ -107,12 +108,16 @@ public final class PvcPolicy implements ReconcilePolicy {
         .findFirst();
   }
 
-  /** Only requests larger volumes, for which {@link VolumeCapacityPolicy} may then wait. */
+  /**
+   * Expands the PVCs that are too small, and leaves the other PVCs unchanged. {@link
+   * VolumeCapacityPolicy} may then wait for the volumes to grow.
+   */
   public static PolicyResult expand(ReconcileContext context) {
     Stream<Pvc> small =
         context.pvcs().all().stream()
             .filter(pvc -> pvc.isTooSmall(context.observed()))
-            // The write adds the cluster's label, which a PVC may get only when a pod uses it.
+            // The write also adds the cluster UID label. A PVC without that label is therefore
+            // expanded only if a pod uses the PVC.
             .filter(
                 pvc -> hasPod(context.observed(), pvc) || pvc.isMarkedBy(context.resource().uid()));
     return PolicyResult.of(keep(context.observed(), small));
@@ -158,8 +163,8 @@ public final class PvcPolicy implements ReconcilePolicy {
   }
 
   /**
-   * The data is no longer needed once no scale-down or rollback is running and the cluster is
-   * stable.
+   * Returns whether the PVCs of removed pods are safe to delete. The cluster must be stable, with
+   * no scale-down or rollback in progress.
    */
   private static boolean isSafeToDelete(ReconcileContext context) {
     return context.operatorState().journal().scaleDown().isEmpty()

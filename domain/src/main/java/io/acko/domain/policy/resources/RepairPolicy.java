@@ -116,9 +116,9 @@ public final class RepairPolicy {
 
   /**
    * Returns whether a deleted StatefulSet must be restored before the current spec is applied. The
-   * preflight and the data loss checks compare a new spec with the StatefulSet, so without it the
-   * pods would start with an unchecked spec. A rack that the spec no longer lists is restored too,
-   * because it may hold the only copy of a record.
+   * preflight and the data loss checks compare a new spec with the StatefulSet, so without a
+   * StatefulSet the pods would start with an unchecked spec. A rack that the spec no longer lists
+   * is restored too, because it may hold the only copy of a record.
    */
   private static boolean awaitsStatefulSet(ReconcileContext context) {
     boolean isOverridden =
@@ -153,8 +153,8 @@ public final class RepairPolicy {
   }
 
   /**
-   * Returns whether the pod is still expected to start. A pod that cannot start is not awaited,
-   * because the new spec may be its fix.
+   * Returns whether the pod is still expected to start. The operator does not wait for a pod that
+   * cannot start, because the new spec may fix that pod.
    */
   private static boolean isStarting(ReconcileContext context, RackStatefulSet set, String name) {
     Optional<ObservedPod> pod = context.observed().pod(name);

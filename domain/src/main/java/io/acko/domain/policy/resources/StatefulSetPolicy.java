@@ -88,7 +88,8 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
 
   /**
    * The pod template of a removed rack follows the spec until its last pod is gone. PVC templates
-   * are immutable, so the StatefulSet is left unchanged if they can no longer be reproduced.
+   * are immutable, so the StatefulSet is left unchanged if the current spec would give it different
+   * PVC templates.
    */
   private static List<WriteStep> removedRack(ReconcileContext context, Rack rack) {
     ObjectRef ref = context.names().statefulSet(rack.id());
@@ -111,7 +112,10 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
         .orElse(List.of());
   }
 
-  /** Returns whether mutating admission has changed the PVC templates, as it would do again. */
+  /**
+   * Returns whether mutating admission has changed the PVC templates. Admission would change the
+   * templates of a recreated StatefulSet too.
+   */
   static boolean hasMutatedClaims(ReconcileContext context, Rack rack, RackStatefulSet set) {
     return StatefulSetMutations.changedFields(
             statefulSet(context, rack, set.replicas()), set.object())

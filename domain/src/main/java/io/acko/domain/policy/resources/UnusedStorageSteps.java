@@ -25,7 +25,7 @@ public final class UnusedStorageSteps {
 
   private UnusedStorageSteps() {}
 
-  /** Returns the next deletions, or the wait for them. */
+  /** Returns the next deletions, or a wait until the deleted objects are gone. */
   public static PolicyResult replace(ReconcileContext context) {
     List<ObservedObject> outdated =
         context.spec().racks().stream().flatMap(rack -> outdated(context, rack).stream()).toList();
@@ -58,8 +58,8 @@ public final class UnusedStorageSteps {
     if (!storage.coversRack()) {
       return List.of();
     }
-    // Only a PVC that is older than the StatefulSet counts. A newer PVC was created from its
-    // templates, and differs only in values that Kubernetes has defaulted.
+    // Only a PVC that is older than the StatefulSet counts as outdated. A newer PVC was created
+    // from the StatefulSet's templates, and differs only in values that Kubernetes has defaulted.
     boolean hasOlderPvc =
         storage.outdatedPvcs().stream().anyMatch(pvc -> isOlder(pvc, set.object()));
     boolean hasOtherTemplates =

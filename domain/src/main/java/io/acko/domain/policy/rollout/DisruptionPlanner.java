@@ -131,8 +131,8 @@ public final class DisruptionPlanner {
 
   /**
    * Returns the step that makes the other Aerospike nodes hold (pause) migrations during the
-   * restart, if they have no room for the pod's records. The pod's preStop hook requests the same,
-   * but a failure of the hook would not stop the restart.
+   * restart, if they have no room for the pod's records. The pod's preStop hook also requests the
+   * hold, but a failure of the hook would not stop the restart.
    */
   private static List<WriteStep> hold(ReconcileContext context, DisruptionRequest restart) {
     if (!MigrationHold.appliesTo(context.safety().with(Effect.of(restart, context.safety())))) {
@@ -152,7 +152,8 @@ public final class DisruptionPlanner {
       DisruptionRequest request, String description, List<FailedSafetyCheck> blockers) {
     SafetyCheck first = blockers.getFirst().check();
 
-    // This reconcile's status write satisfies the generation check but may not trigger a reconcile.
+    // The generation check passes once this reconcile has written the status. That write may not
+    // trigger another reconcile, so a recheck is scheduled.
     Optional<Duration> recheck =
         first == SafetyCheck.GENERATION_OBSERVED
             ? Optional.of(GENERATION_RECHECK)
@@ -181,8 +182,9 @@ public final class DisruptionPlanner {
   }
 
   /**
-   * Joins the first few messages. One check can fail many times, so the first message of each of
-   * the first few checks is included too. Otherwise one check could hide the advice of another.
+   * Joins the messages of the first few failures. One check can fail many times, and its messages
+   * could hide the advice of other checks. The first few checks therefore get at least one message
+   * each.
    */
   static String summary(List<FailedSafetyCheck> blockers) {
     Set<SafetyCheck> checks = EnumSet.noneOf(SafetyCheck.class);

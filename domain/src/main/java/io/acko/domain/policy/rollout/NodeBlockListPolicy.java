@@ -39,7 +39,8 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Returns the pods on blocked nodes, highest ordinal first, or only a pod whose server is down.
+   * Returns the pods on blocked nodes, highest ordinal first. If any of these pods has a server
+   * that is down, returns only the first such pod.
    */
   private static List<ObservedPod> blockedPods(ReconcileContext context) {
     Set<String> blocked = context.spec().blockedNodes();

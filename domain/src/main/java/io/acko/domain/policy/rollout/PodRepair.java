@@ -19,8 +19,8 @@ public final class PodRepair {
   private PodRepair() {}
 
   /**
-   * Returns whether a broken pod can be replaced now. A policy that would wait for that pod must
-   * not do so then, because its wait would block the repair.
+   * Returns whether a broken pod can be replaced now. If so, other policies must not wait for that
+   * pod, because their wait would block the repair.
    */
   public static boolean isPossible(ReconcileContext context) {
     RollingRestartPlan rollout = RollingRestartPlan.of(context.safety());

@@ -40,8 +40,8 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
   static RollingRestartPlan of(SafetyContext safety) {
     ObservedCluster observed = safety.observed();
     List<String> dynamic = DynamicConfigPlan.podsWithoutRestart(observed);
-    // A scale-down needs a running node. If all pods are empty and due for removal, they are
-    // therefore not left out.
+    // Empty surplus pods are normally not restarted. If the cluster has no other pods, they are
+    // restarted anyway, because a scale-down needs a running Aerospike node.
     boolean hasOtherPod = !safety.pods().values().stream().allMatch(PodFacts::isEmptySurplus);
     List<ObservedPod> due = new ArrayList<>();
     for (RackStatefulSet set : safety.topology().statefulSets()) {
@@ -118,8 +118,8 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
   }
 
   /**
-   * Returns whether the pod has left and formed a separate cluster. It must be recorded as lost,
-   * because in a cluster of two the pod that stayed also looks isolated.
+   * Returns whether the pod has left and formed a separate cluster. In a cluster of two, the pod
+   * that stayed also looks isolated. Only a pod that is recorded as lost therefore counts.
    */
   private boolean isIsolated(ObservedPod pod) {
     return safety.operatorState().disruption().lostNodes().containsKey(pod.name())
@@ -222,9 +222,9 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
   }
 
   /**
-   * Returns how many pods may restart together. It is 1 unless the spec asks for more and one pod
-   * of the rack already runs the change. The replication factor limits it. Pods that restart with
-   * empty storage (a refill) always go one at a time.
+   * Returns how many pods may restart together. Pods restart one at a time until one pod of the
+   * rack runs the change. After that, the batch size of the spec applies, limited by the
+   * replication factor. Pods that restart with empty storage (a refill) always go one at a time.
    */
   private int batch(RackStatefulSet set) {
     int requested = observed.spec().restartBatch().map(share -> share.of(set.replicas())).orElse(1);

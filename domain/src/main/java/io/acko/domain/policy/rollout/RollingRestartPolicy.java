@@ -31,9 +31,9 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
     // revision afterwards.
     List<ObservedPod> next =
         context.resource().hasStoppedForHibernation() ? List.of() : rollout.next();
-    // A pod that is due to restart with empty storage (a refill) may have only just started. It
-    // gets time to become Ready, because a running server that is replaced while unready keeps its
-    // storage.
+    // A pod that is due to restart with empty storage (a refill) may have only just started. The
+    // policy gives the pod time to become Ready. If the pod were replaced while it is running but
+    // unready, it would keep its storage.
     if (broken
         .or(() -> next.stream().findFirst())
         .filter(pod -> PlannedRefills.isStarting(context.observed(), context.operatorState(), pod))
@@ -47,7 +47,8 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
   }
 
   /**
-   * During a resume, only pods that are down are repaired. The unready ones are waiting for them.
+   * During a resume, only pods that are down are repaired. The other unready pods are only waiting
+   * for the pods that are down.
    */
   private static boolean needsRepair(ReconcileContext context, ObservedPod pod) {
     return context.operatorState().hibernation().isEmpty() || pod.server().isKnownToBeDown();

@@ -69,8 +69,8 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
       return Optional.of(rolledBack(rollback.get()));
     }
 
-    // When pods move between racks, the new pods are added first. If that is blocked, no pod is
-    // removed.
+    // When pods move between racks, the new pods are added first. If the scale-up is blocked, no
+    // pod is removed.
     if (topology.pods().size() <= context.spec().size()) {
       Optional<PolicyResult> blocked = BlockedScaleUp.of(context);
       if (blocked.isPresent()) {

@@ -66,8 +66,8 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Verifies the scale-down once the cluster is stable. It returns no wait before that, because a
-   * wait would block the repair of pods.
+   * Verifies the scale-down once the cluster is stable. Until then the policy does not return a
+   * wait, because a wait would block the repair of pods.
    */
   private static Optional<PolicyResult> follow(ReconcileContext context, Disruption scaleDown) {
     return switch (DisruptionGuard.checkStable(context.safety())) {

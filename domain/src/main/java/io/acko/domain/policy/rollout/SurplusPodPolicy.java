@@ -8,12 +8,12 @@ import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.topology.RackStatefulSet;
 
 /**
- * Moves a scale-down ahead of all other changes if a surplus pod is in their way. A surplus pod is
- * one beyond the desired size of its rack.
+ * Moves a scale-down ahead of all other changes if a surplus pod blocks those changes. A surplus
+ * pod is one beyond the desired size of its rack.
  *
- * <p>A surplus pod is in the way if it does not serve, for example because it is Pending or
- * crashes. Every other restart or removal would wait for it (ADR 0020). It is also in the way if
- * the cluster has its maximum number of members, so that a desired pod cannot join.
+ * <p>A surplus pod blocks changes if it does not serve, for example because it is Pending or
+ * crashes. Every other restart or removal would wait for it (ADR 0020). A surplus pod also blocks
+ * changes if the cluster has its maximum number of members, so that a desired pod cannot join.
  */
 public final class SurplusPodPolicy implements ReconcilePolicy {
 
@@ -30,7 +30,7 @@ public final class SurplusPodPolicy implements ReconcilePolicy {
             set ->
                 goesFirst(context.observed(), set) || context.safety().displacedPod().isPresent())
         // If the removal is not safe, do not wait. A wait would block the later policies that may
-        // make it safe.
+        // make the removal safe.
         .filter(set -> context.isSafe(LastPodRemoval.request(set)))
         .findFirst()
         .map(set -> LastPodRemoval.remove(context, set))

@@ -148,10 +148,10 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
   }
 
   /**
-   * Returns the run of the container for which the new configuration hash is valid. A container
-   * restart loses dynamic settings, so that is normally the current run. If only the replication
-   * factor changed, the earlier value stays, because a restarted container reads the factor from
-   * the ConfigMap.
+   * Returns the ID of the container run for which the new configuration hash is valid. A container
+   * restart loses dynamic settings, so the hash is normally valid only for the current run. If only
+   * the replication factor changed, the pod keeps its earlier run ID, because a restarted container
+   * reads the factor from the ConfigMap.
    */
   private static String runId(Target target) {
     ObservedPod.Containers containers = target.pod().containers();

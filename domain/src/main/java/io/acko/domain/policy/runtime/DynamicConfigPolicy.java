@@ -55,9 +55,9 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Lowers a limit that the operator raised on the running nodes for an edit that was then
-   * reverted. This waits for a stable cluster, because until then the nodes store more than usual
-   * and could exceed the lower limit.
+   * Lowers a limit on the running nodes again, after the user has reverted the edit that raised it.
+   * The policy waits for a stable cluster, because until then the nodes store more than usual and
+   * could exceed the lower limit.
    */
   private static PolicyResult restoreRevertedLimits(ReconcileContext context) {
     List<RevertedLimit> limits = RevertedLimit.toRestore(context.observed(), context.now());
@@ -96,8 +96,8 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
 
   /**
    * Returns whether a node has temporarily changed its migration settings. Values that pause
-   * migrations count only while a member is absent. Otherwise they come from an earlier spec, and
-   * waiting for them would never end.
+   * migrations count as temporary only while a member is absent. With all members present, such
+   * values come from an earlier spec, so a wait for them to change would never end.
    */
   private static boolean hasTemporarySettings(ReconcileContext context) {
     int members = context.safety().members().size();

@@ -51,7 +51,8 @@ public final class EvictionCutoffPolicy implements ReconcilePolicy {
 
   /**
    * Resets the cutoff, unless that is dangerous. Without the cutoff, a server that crashes reloads
-   * the evicted records that are still on its disk. If those would stop writes, the scale-up waits.
+   * the evicted records that are still on its disk. If the reloaded records would stop writes, the
+   * scale-up waits.
    */
   private static PolicyResult reset(ReconcileContext context, Assessment scaleUp, Usage breach) {
     String namespace = breach.namespace();

@@ -27,14 +27,17 @@ import java.util.stream.Stream;
  * or its disk write queue grows.
  */
 public final class MigrationSpeedPolicy implements ReconcilePolicy {
-  /** With fewer records on each node, a migration ends within seconds anyway. */
+  /**
+   * The speed is raised only if a node has at least this many records in a namespace. Smaller
+   * migrations end within seconds anyway.
+   */
   private static final long MIN_RECORDS = 10_000;
 
   /**
-   * The largest size of one copy of a disk-based namespace for which the speed is raised
-   * automatically. It equals 256 KiB per partition. The receiving node makes one synchronous write
-   * per partition, which slows small partitions to the speed of the disk. Larger partitions fill
-   * the write queue within a second, before the pod can react (measured on 8.1.2).
+   * For a disk-based namespace, the speed is raised automatically only if one copy of its data is
+   * at most this large. The limit equals 256 KiB per partition. The receiving node makes one
+   * synchronous write per partition, which slows small partitions to the speed of the disk. Larger
+   * partitions fill the write queue within a second, before the pod can react (measured on 8.1.2).
    */
   private static final long MAX_PACED_COPY_BYTES = 1L << 30;
 
@@ -85,9 +88,10 @@ public final class MigrationSpeedPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Returns whether a planned change waits for the current migrations. Normally that is so only
-   * once all pods are back, because copies made while a pod is away are dropped again. The
-   * exception is a refill, in which the pod waits for those copies before it empties its storage.
+   * Returns whether a planned change waits for the current migrations. Normally a change waits for
+   * migrations only once all pods are back, because copies made while a pod is away are dropped
+   * again. The exception is a refill, in which the pod waits for those copies before it empties its
+   * storage.
    */
   private static boolean isAwaited(ReconcileContext context) {
     DisruptionState state = context.operatorState().disruption();

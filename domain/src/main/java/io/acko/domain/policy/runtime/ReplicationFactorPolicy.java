@@ -38,14 +38,16 @@ import java.util.function.Function;
  * ConfigMap or StatefulSet therefore changes until every running node reports the new factor,
  * regardless of {@code enableDynamicConfigUpdate}.
  *
- * <p>If a node failed to join while the factors differed, its pod is recreated once they are equal.
+ * <p>If a node failed to join while the factors differed, its pod is recreated once the factors are
+ * equal.
  */
 public final class ReplicationFactorPolicy implements ReconcilePolicy {
   private static final Duration SOON = Duration.ofSeconds(5);
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    // The template may set the replication factor, and nothing is applied without it.
+    // The template may set the replication factor, so no factor is applied while the template is
+    // unavailable.
     if (context.resource().template() instanceof TemplateResolution.Unavailable) {
       return new PolicyResult.InSync();
     }

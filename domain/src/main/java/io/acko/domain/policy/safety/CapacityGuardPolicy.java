@@ -48,8 +48,8 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
 
   /**
    * Waits if the new limits would stop writes or evict records. The user can accept either outcome
-   * with {@code acko.io/allow-data-loss}. Listing a namespace as a cache does not allow its writes
-   * to stop.
+   * with {@code acko.io/allow-data-loss}. A limit that would stop writes needs this annotation even
+   * if the namespace is listed as a cache.
    */
   private static PolicyResult byForecast(ReconcileContext context, CapacityFacts facts) {
     DataLossOverride consent = DataLossOverride.of(context.resource());
@@ -80,8 +80,9 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Decides while the usage is unknown. The cluster may be down and need this spec to recover. The
-   * spec therefore waits only if it could evict records, which cannot be undone.
+   * Decides whether the spec must wait when the usage is unknown. The cluster may be down and need
+   * this spec to recover. The spec therefore waits only if it could evict records, which cannot be
+   * undone.
    */
   private static PolicyResult withoutUsage(ReconcileContext context, String why) {
     List<String> names = evictingSooner(context);

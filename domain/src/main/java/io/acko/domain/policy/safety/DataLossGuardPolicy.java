@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * </ul>
  *
  * <p>The safety checks cover only pods that the operator stops. Once the ConfigMap has changed, any
- * pod recreated by a drain or a user starts with it.
+ * pod recreated by a drain or a user starts with the new configuration.
  */
 @Provisional(only = {"new", "evaluate"})
 public final class DataLossGuardPolicy implements ReconcilePolicy {
@@ -111,7 +111,8 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
   }
 
   /**
-   * If the record count is unknown, a namespace counts as non-empty if it may have been applied.
+   * Returns whether the namespace may have records. If the record count is unknown, a namespace
+   * that is in the applied spec counts as non-empty.
    */
   private static boolean mayHaveRecords(ReconcileContext context, String name) {
     ObservedCluster observed = context.observed();

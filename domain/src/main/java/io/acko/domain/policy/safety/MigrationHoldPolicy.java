@@ -44,9 +44,9 @@ public final class MigrationHoldPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Requests the hold again from servers that have restarted during it, and so have forgotten it.
-   * Two such servers would start to copy records between them. A hold with a deadline is not
-   * renewed, because the request would restart the deadline.
+   * Requests the hold again from restarted servers, because a server forgets the hold when it
+   * restarts. Two such servers would start to copy records between them. A hold with a deadline is
+   * not renewed, because the request would restart the deadline.
    */
   private static List<WriteStep> renew(ReconcileContext context, AbsentMembers absent) {
     DisruptionState history = context.operatorState().disruption();

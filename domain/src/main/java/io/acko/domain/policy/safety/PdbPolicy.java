@@ -141,8 +141,8 @@ public final class PdbPolicy implements ReconcilePolicy {
       return PdbManifest.of(context.resource(), maxUnavailable);
     }
     // A PDB cannot have both minAvailable and maxUnavailable, and an apply cannot remove a field
-    // that another manager also owns. The operator first sets maxUnavailable to 0%, which makes it
-    // the only owner.
+    // that another manager also owns. The operator first sets maxUnavailable to 0%, and so becomes
+    // the only owner of that field.
     return evictions > 0 && (hasMin || budget.stream().allMatch(PdbPolicy::isClosed))
         ? PdbManifest.withMinAvailable(context.resource(), Math.max(0, pods - evictions))
         : PdbManifest.blocking(context.resource(), existing);

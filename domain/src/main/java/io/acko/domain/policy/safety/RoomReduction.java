@@ -49,8 +49,9 @@ public final class RoomReduction {
   }
 
   /**
-   * Returns the wait if a pod has left since the spec was accepted, and the running nodes are about
-   * to get a lower eviction threshold. The forecast that accepted the spec no longer applies then.
+   * Returns a wait if it is unsafe to lower an eviction threshold on the running nodes now. The
+   * spec was accepted on the basis of a capacity forecast, which no longer applies if a pod has
+   * left since then.
    */
   public static Optional<PolicyResult> beforeReconfiguring(ReconcileContext context) {
     if (context.operatorState().disruption().lostNodes().isEmpty()) {

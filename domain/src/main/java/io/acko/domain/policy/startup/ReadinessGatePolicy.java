@@ -24,7 +24,9 @@ import java.util.Optional;
  * The policy also runs while the cluster is paused or the circuit breaker is open.
  */
 public final class ReadinessGatePolicy implements ReconcilePolicy {
-  /** The reason that ACKO uses. */
+  /**
+   * The reason of the gate's condition when the pod is ready. The Go operator uses the same text.
+   */
   private static final String READY = "AerospikeReady";
 
   private static final String NOT_IN_CLUSTER = "NotInCluster";
@@ -59,9 +61,10 @@ public final class ReadinessGatePolicy implements ReconcilePolicy {
   }
 
   /**
-   * Returns whether the node has finished its migrations. This is required only to set the
-   * condition, and not to keep it, because the other nodes serve the missing data. It is not
-   * required while migrations are held (paused), which can last for days.
+   * Returns whether the node has finished its migrations. The condition normally becomes true only
+   * after the migrations. Later migrations do not make it false, because the other nodes serve the
+   * missing data. The policy does not wait for held (paused) migrations, because a hold can last
+   * for days.
    */
   private static boolean hasItsRecords(ObservedMigrations migrations) {
     return migrations.allowed().is(true)

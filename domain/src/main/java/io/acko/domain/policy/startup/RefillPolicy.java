@@ -87,8 +87,9 @@ public final class RefillPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Returns {@code refill KEY IGNORE_MIGRATIONS NAMESPACE,... HOST:PORT...} if the peers, and any
-   * pod that a scale-up has added, are all the members of one cluster.
+   * Returns the command {@code refill KEY IGNORE_MIGRATIONS NAMESPACE,... HOST:PORT...}, which lets
+   * the pod empty its storage. The result is empty until the other pods have formed one cluster
+   * without this pod. That cluster may include pods that a scale-up has added.
    */
   private static Optional<String> authorization(ObservedCluster observed, Refill refill) {
     Optional<String> key =

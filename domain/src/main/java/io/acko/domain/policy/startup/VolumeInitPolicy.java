@@ -103,8 +103,8 @@ public final class VolumeInitPolicy implements ReconcilePolicy {
 
   /**
    * Returns whether the pod was created so soon after the PVC that it must be the PVC's first user.
-   * An earlier pod could have started on its own only after waiting longer than that for the
-   * operator.
+   * A pod starts without the operator's command only after a timeout, so no earlier pod can have
+   * started in such a short time.
    */
   private static boolean isFirstPod(Pvc pvc, ObservedPod pod) {
     Duration margin = StartupFiles.OPERATOR_TIMEOUT.dividedBy(2);

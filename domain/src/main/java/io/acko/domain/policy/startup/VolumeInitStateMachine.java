@@ -13,7 +13,8 @@ import java.util.Optional;
  *
  * @param init the method for a new volume
  * @param wipe the method for a volume that a previous pod used
- * @param mayHaveStarted whether an earlier pod may have started on it without the operator
+ * @param mayHaveStarted whether an earlier pod may have used the volume without waiting for the
+ *     operator's command
  */
 record VolumeInitStateMachine(
     String volume,
@@ -59,8 +60,9 @@ record VolumeInitStateMachine(
   }
 
   /**
-   * Returns the first state for a waiting pod. The volume is erased only if the PVC and the pod
-   * have the same marker. Otherwise other pods may have used the volume without recording it.
+   * Returns the state that the PVC gets when a pod begins to wait for it. The volume is erased only
+   * if the PVC and the pod have the same marker. If the markers differ, other pods may have used
+   * the volume without recording their use.
    */
   private VolumeInitState begun(
       VolumeInitState.Task task, String marker, Uid pod, ObservedVolumeInit volumeInit) {

@@ -11,12 +11,13 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Decides whether the spec that is being rolled out (the accepted spec) is known not to work. If it
- * is, and a StatefulSet is deleted, the operator restores the StatefulSet from the last fully
+ * Decides whether the spec that is being rolled out (the accepted spec) is known not to work. If
+ * the accepted spec does not work, the operator restores a deleted StatefulSet from the last fully
  * applied spec instead.
  *
- * <p>The deletion also removes the failing pods that were the evidence. The answer is therefore
- * computed in advance and stored as {@link Milestones#acceptedSpecFails}.
+ * <p>Deleting a StatefulSet also removes its failing pods, which showed that the spec does not
+ * work. The answer is therefore computed in advance and stored as {@link
+ * Milestones#acceptedSpecFails}.
  */
 final class AcceptedSpecTracker {
   private AcceptedSpecTracker() {}

@@ -32,8 +32,8 @@ import java.util.stream.Collectors;
 final class ChangeProblems {
 
   /**
-   * From this many failures in a row, the problem is a warning. Fewer are common and need no
-   * action.
+   * The number of consecutive failures at which the problem becomes a warning. A few failures are
+   * common and need no action.
    */
   private static final int LASTING_FAILURES = 3;
 
@@ -63,10 +63,13 @@ final class ChangeProblems {
                         .filter(wait -> wait.condition() == ConditionType.DISRUPTION_BLOCKED));
   }
 
-  /** Reported first, because every other disruption waits for the lost pod. */
+  /**
+   * Returns why the replacement of a lost pod is waiting. This problem is reported first, because
+   * every other disruption waits for the lost pod.
+   */
   static Optional<Problem> lostPod(StatusInput input) {
-    // The last accepted spec decides whether lost pods are replaced. A pause shows only in the
-    // current spec, so that is used while the cluster is paused.
+    // The last accepted spec decides whether lost pods are replaced. A paused cluster uses the
+    // current spec instead, because only the current spec shows the pause.
     ObservedCluster observed =
         input.observed().spec().paused() ? input.observed() : input.inEffect();
     for (NodeOutage outage : LostPods.candidates(observed, input.operatorState())) {
@@ -206,8 +209,9 @@ final class ChangeProblems {
   }
 
   /**
-   * Returns the pod that the stored problem names, unless there has been a new failure. Keeping a
-   * recovered pod as the subject would then trigger a retry in every reconcile.
+   * Returns the pod that is the subject of the stored circuit breaker problem. After a new failure,
+   * returns empty text. Otherwise a pod that has recovered would stay the subject, and trigger a
+   * retry in every reconcile.
    */
   private static String formerSubject(StatusInput input) {
     CircuitBreaker before = input.before().breaker();

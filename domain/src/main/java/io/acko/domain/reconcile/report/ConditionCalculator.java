@@ -141,7 +141,8 @@ final class ConditionCalculator {
             .filter(Refill::isInProgress)
             .map(current -> "; " + current.message())
             .orElse("");
-    // Clients need this reason to know that a change can still be rejected.
+    // A running preflight has its own reason, so that readers of the status know that the change
+    // can still be rejected.
     boolean testing =
         phase.quoted().stream().anyMatch(wait -> wait.reason() == Reason.PREFLIGHT_RUNNING);
     String reason = testing ? Reason.PREFLIGHT_RUNNING.text() : phase.phase().text();
@@ -229,8 +230,9 @@ final class ConditionCalculator {
   }
 
   private void put(ConditionType type, Status status, String reason, String message) {
-    // Whether a wait is overdue is measured from the transition time. An expected wait, such as for
-    // a maintenance window, must not count, so the time is reset when one starts or ends.
+    // The transition time decides when a wait is overdue. An expected wait, such as for a
+    // maintenance window, must not count. The transition time is therefore reset when an expected
+    // wait starts or ends.
     boolean otherWait =
         type == ConditionType.DISRUPTION_BLOCKED
             && input.before().problem(Category.EXPECTED_WAIT).isPresent()

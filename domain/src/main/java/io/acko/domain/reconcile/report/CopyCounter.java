@@ -42,7 +42,7 @@ final class CopyCounter {
   private final DisruptionState state;
   private final Optional<ClusterSpec> applied;
 
-  /** The servers that have a partition map, by pod. One that is still starting has none. */
+  /** The servers that have a partition map, by pod. A server that is still starting has no map. */
   private final SortedMap<String, AerospikeNodeInfo> servers = new TreeMap<>();
 
   private CopyCounter(StatusInput input, Optional<ClusterSpec> applied) {
@@ -60,10 +60,10 @@ final class CopyCounter {
   }
 
   /**
-   * Returns the copies by namespace; none before the cluster was first stable, or while it
-   * hibernates.
+   * Returns the copies by namespace. The result is empty before the cluster was first stable, or
+   * while it hibernates.
    *
-   * @param applied the applied spec of the status that gets the result
+   * @param applied the applied spec of the status that is being computed
    */
   static SortedMap<String, Copies> of(StatusInput input, Optional<JsonObject> applied) {
     SortedMap<String, Copies> all = new TreeMap<>();
@@ -145,8 +145,9 @@ final class CopyCounter {
           ? new Copies.Counted(complete, medium, List.of())
           : new Copies.Unknown(uncounted.getFirst() + " may be running outside the cluster");
     }
-    // A migrating server is listed too. After a network split that the operator missed, it may have
-    // the only copy of a write to a partition that its map does not list.
+    // A migrating server also counts as a sole holder. After a network split that the operator
+    // missed, the server may have the only copy of a write, even if its map does not list the
+    // partition.
     List<String> soleHolders =
         maps.entrySet().stream()
             .filter(

@@ -97,8 +97,9 @@ public final class EventFactory {
           case PERMANENT_ERROR -> BreakerOpenCause.PERMANENT_ERROR.text();
           case CONSECUTIVE_FAILURES -> "CircuitBreakerActive";
         };
-    // A pod takes some time to fail again, so a retry may close and reopen the breaker. Using the
-    // reason as the key avoids a new event each time.
+    // A pod takes some time to fail again, so a retry may close and reopen the breaker. For a pod
+    // failure, the deduplication key therefore uses the reason, so that each retry does not create
+    // a new event.
     String state =
         opened.reason().concernsPod()
             ? opened.reason() + "/" + input

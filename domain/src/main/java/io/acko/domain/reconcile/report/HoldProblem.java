@@ -44,8 +44,8 @@ final class HoldProblem {
     }
     Duration limit = MigrationHold.current(input.observed());
     List<String> absent = absentPods(input);
-    // A scale-down starts only if the records fit. A hold during one is not reported, because the
-    // operator is already ending it.
+    // A scale-down starts only if the records fit. A hold during a scale-down is not reported,
+    // because the operator is already ending the hold.
     boolean isRemoval = input.operatorState().journal().scaleDown().isPresent();
     if (absent.isEmpty() || limit.isZero() || isRemoval) {
       return Optional.empty();

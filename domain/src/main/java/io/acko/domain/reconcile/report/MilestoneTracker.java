@@ -49,8 +49,8 @@ final class MilestoneTracker {
   }
 
   /**
-   * Returns the time of a data loss after which older backups must be kept. The loss of only the
-   * last unflushed writes, or of a cache, does not count.
+   * Returns the time of a possible data loss. Backups from before that time must be kept. The loss
+   * of only the last unflushed writes, or of a cache, does not count.
    */
   private static Optional<Instant> lossTime(StatusInput input) {
     LifecycleSettings lifecycle = input.inEffect().resource().spec().lifecycle();

@@ -45,8 +45,8 @@ public final class NamespaceStatusCalculator {
   public static final int EXACT_RECORDS = 10;
 
   /**
-   * A larger record count is updated once it has changed by both this number and {@link
-   * #RECORD_STEP}.
+   * The smallest change of a large record count that is written to the status. The count must also
+   * have changed by the fraction {@link #RECORD_STEP}.
    */
   private static final int MIN_RECORD_STEP = 1000;
 
@@ -55,7 +55,10 @@ public final class NamespaceStatusCalculator {
   /** A namespace is nearly full at this fraction of a limit. */
   private static final double NEARLY_FULL = 0.8;
 
-  /** A warning ends when the usage is this fraction of the usage at which it starts. */
+  /**
+   * A warning ends when the usage falls to this fraction of the warning's threshold. For example, a
+   * warning that starts at 50% ends at 46%.
+   */
   static final double WARNING_END = 0.92;
 
   private record Node(AerospikeNodeInfo info, ObservedNamespace namespace) {

@@ -28,8 +28,8 @@ final class PdbProblems {
   }
 
   /**
-   * Reports that admission denied a PDB that blocks evictions. Most reconciles do not test that, so
-   * the problem stays until such a PDB is admitted.
+   * Reports that admission denied a PDB that blocks evictions. Most reconciles do not try to write
+   * such a PDB, so the problem stays until admission accepts the PDB.
    */
   private static Optional<Problem> denied(StatusInput input) {
     if (input.observed().spec().disruptionBudgetDisabled()) {
@@ -61,7 +61,7 @@ final class PdbProblems {
         return input.before().problem(Reason.SEVERAL_PDBS);
       }
       // The operator's own PDBs are taken from the informer cache, because this list can still
-      // contain one that it has deleted.
+      // contain a PDB that the operator has deleted.
       List<String> others =
           names(listed.get().stream().filter(one -> !observed.names().isOperatorPdb(one.ref())));
       List<String> own = names(ownPdbs(observed).filter(one -> one.selects(pod.labels())));

@@ -60,7 +60,8 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
       return health.podProblems().stream()
           .anyMatch(cause -> cause.subject().equals(problem.subject()));
     }
-    // An open breaker and the wait for a lost pod quote the problem of their pod.
+    // The message of an open breaker, or of the wait for a lost pod, already includes the problem
+    // of that pod.
     return startsWith(problem)
         || quoted.stream()
             .filter(one -> one.subject().equals(problem.subject()))
@@ -80,7 +81,7 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
   /**
    * Returns the value of the condition {@code Ready}. A hibernated cluster is Ready, because it
    * matches its spec and tools wait for that condition. A paused cluster is Ready if it would be
-   * without the pause.
+   * Ready without the pause.
    */
   boolean isReady(StatusInput input, ClusterHealth health) {
     if (phase == ClusterPhase.PAUSED) {
@@ -97,7 +98,7 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
    * that, because it compares a paused cluster with the last valid spec.
    */
   private static boolean pauseDelaysChange(StatusInput input) {
-    // A hibernated cluster keeps the spec with which it stopped as the applied one.
+    // The applied spec of a hibernated cluster is the spec with which the cluster stopped.
     Optional<JsonObject> reached =
         ClusterHealth.isHibernated(input.observed()) || input.before().acceptedSpec().isEmpty()
             ? input.before().lastValidSpec()

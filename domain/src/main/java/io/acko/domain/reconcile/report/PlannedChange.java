@@ -48,7 +48,9 @@ final class PlannedChange {
     this.state = input.operatorState().disruption();
   }
 
-  /** Returns whether every node that has left was meant to, and no server has failed since. */
+  /**
+   * Returns whether every absent Aerospike node left as planned, and no server has failed since.
+   */
   boolean explainsAllAbsences() {
     return state.lostNodes().keySet().stream().allMatch(state::hasLeftAsPlanned)
         && RestartHistory.lostAgain(input).isEmpty()
@@ -79,7 +81,9 @@ final class PlannedChange {
     return Optional.of(new Problem(Reason.PLANNED_CHANGE, String.join(", ", steps)));
   }
 
-  /** Returns whether an open disruption, or the wait in this status, has stopped progressing. */
+  /**
+   * Returns whether an unfinished disruption, or the wait in this status, has stopped progressing.
+   */
   boolean isOverdue(ClusterStatus waiting) {
     return overdueAt(waiting, state, migration)
             .filter(time -> !input.now().isBefore(time))
@@ -87,7 +91,7 @@ final class PlannedChange {
         && input.observed().pods().stream().noneMatch(this::isInColdStart);
   }
 
-  /** Returns when the wait or the oldest open disruption of a status becomes overdue. */
+  /** Returns when the wait or the oldest unfinished disruption of a status becomes overdue. */
   static Optional<Instant> overdueAt(ClusterStatus status) {
     return overdueAt(status, status.operatorState().disruption(), status.migration());
   }

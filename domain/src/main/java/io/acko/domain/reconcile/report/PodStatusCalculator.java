@@ -136,8 +136,8 @@ final class PodStatusCalculator {
                                 .configHash()
                                 .equals(rollout.desiredHashes().get(pod.name())))
                 .isPresent();
-    // Drop the entry of a limit that was set back. Otherwise a later manual change to the same
-    // value would be mistaken for the operator's.
+    // Drop the entry of a limit that is back at its earlier value. Otherwise a later manual change
+    // to the same value would be mistaken for a change by the operator.
     List<DynamicConfigChange> restored = RevertedLimit.restored(input.inEffect(), pod);
     return before.stream()
         .filter(change -> !restored.contains(change))

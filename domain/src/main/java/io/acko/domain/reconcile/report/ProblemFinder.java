@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * all derived from that list.
  */
 final class ProblemFinder {
-  /** These limit the size of the status. */
+  /** These constants limit the size of the status. */
   private static final int MAX_WARNINGS = 10;
 
   private static final int MESSAGE_BYTES = 8192;

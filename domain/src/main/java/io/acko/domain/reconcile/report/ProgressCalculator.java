@@ -28,7 +28,7 @@ import java.util.TreeSet;
  * <p>There are two estimates for the current pod: the time that the previous pod took, and the
  * migration rate so far. The first partitions migrate fastest, so the rate is too optimistic at
  * first and gets more weight as the migration advances. Each further pod is assumed to take as long
- * as the previous pod, or as the current pod if that is the first.
+ * as the previous pod. If there is no previous pod, the estimate for the current pod is used.
  *
  * <p>An estimate is dropped when progress stops, so a stuck change causes no more status writes.
  */
@@ -148,7 +148,10 @@ final class ProgressCalculator {
             migrationStart));
   }
 
-  /** Returns the time per pod of those that have just finished, or else the stored time. */
+  /**
+   * Returns the average time that the newly finished pods took. If that time cannot be measured,
+   * returns the duration from the stored status.
+   */
   private Optional<Duration> podDuration(Optional<ChangeProgress> last, int finished) {
     Optional<Instant> start = last.flatMap(ChangeProgress::podStartTime);
     if (start.isPresent() && finished > 0) {
@@ -289,7 +292,10 @@ final class ProgressCalculator {
         Math.round(first.toMillis() * shareOfFirst + second.toMillis() * (1 - shareOfFirst)));
   }
 
-  /** Returns the rest of an expected time; empty once twice that time has elapsed. */
+  /**
+   * Returns how much of the expected duration is left. The result is empty once more than twice the
+   * expected duration has elapsed.
+   */
   private static Optional<Duration> rest(Duration expected, Duration elapsed) {
     if (elapsed.compareTo(expected.multipliedBy(2)) > 0) {
       return Optional.empty();

@@ -51,7 +51,8 @@ final class RefillEvents {
     if (state.lastStable().isPresent()) {
       return Optional.empty();
     }
-    // No stable cluster is recorded, so the status was lost, and with it any pending refill.
+    // The status records no stable cluster, which means that the earlier status was lost. Any
+    // pending refill was lost too.
     return Optional.of(
         kept(command.target().name(), command.precondition().uid(), "the status was lost"));
   }
@@ -107,8 +108,8 @@ final class RefillEvents {
   }
 
   /**
-   * Returns whether a refill of the pod had begun. It then gets its own event, and is not reported
-   * as skipped.
+   * Returns whether a refill of the pod had begun. Such a refill gets its own event, and is not
+   * reported as skipped.
    */
   private static boolean hasRefill(String pod, ClusterStatus before, ClusterStatus after) {
     Optional<Uid> member =

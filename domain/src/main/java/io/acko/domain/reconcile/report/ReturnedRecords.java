@@ -119,8 +119,9 @@ final class ReturnedRecords {
   }
 
   /**
-   * Returns the fewest pods with which the rollout can finish; empty if no cluster is that large.
-   * The other pods are expected to return as full as this one.
+   * Returns the smallest cluster size at which the rollout can finish; empty if even the maximum
+   * size is too small. The forecast assumes that every pod will be as full after its restart as the
+   * pod in {@code full}.
    */
   private static Optional<Integer> sizeWithRoom(ObservedCluster observed, String name, Share full) {
     List<String> pods = observed.servers().stream().map(AerospikeEndpoint::pod).toList();

@@ -109,8 +109,8 @@ final class ServiceProblems {
 
   /**
    * Describes a capacity warning. If the records would not fit without one node, the advice comes
-   * from the capacity forecast. The usual advice to enlarge the storage needs a restart, which
-   * could have to wait for room.
+   * from the capacity forecast. The usual advice, to enlarge the storage, may not work then: it
+   * needs a restart, and the restart may have to wait until the other nodes have room.
    */
   private static Problem lowCapacity(
       ObservedCluster observed, String name, NamespaceStatus status, Reason reason) {

@@ -268,7 +268,10 @@ public final class StatusCalculator {
         status.acceptedSpec());
   }
 
-  /** Returns when time alone next turns a wait into a problem that needs a person. */
+  /**
+   * Returns the next time at which a wait will have lasted so long that it needs the user's
+   * attention.
+   */
   public static Optional<Instant> nextChange(StatusInput input, ClusterStatus status) {
     Stream<Instant> pods =
         status.problems().stream()
@@ -301,7 +304,10 @@ public final class StatusCalculator {
                             left > 0, left, input.now().truncatedTo(ChronoUnit.SECONDS))));
   }
 
-  /** Keeps the stored backup if its resource was deleted, because that deletes no data. */
+  /**
+   * Returns the newest completed backup. A backup stays in the status after its resource is
+   * deleted, because deleting the resource does not delete the backup's data.
+   */
   private static Optional<LastBackup> lastBackup(ObservedCluster observed) {
     ClusterResource cluster = observed.resource();
     return Stream.concat(

@@ -21,7 +21,8 @@ import java.util.Optional;
  * The input from which a status is computed.
  *
  * @param observed the state observed before the steps ran
- * @param specAccepted whether the observed spec is in effect; otherwise the last valid one is
+ * @param specAccepted whether the observed spec is in effect; false if the last valid spec is used
+ *     instead
  * @param changedObjects whether the reconcile changed objects, which makes the observation outdated
  * @param removedPod whether the reconcile evicted or deleted a pod to restart it
  * @param protectionFailure why a write that protects the pods fails
@@ -29,8 +30,8 @@ import java.util.Optional;
  * @param operatorState the operator state to persist
  * @param warnings the validation warnings for the spec
  * @param retries the writes that are backing off
- * @param pdbClosing whether admission accepts a PDB that blocks evictions, if this reconcile found
- *     out
+ * @param pdbClosing whether admission accepts a PDB that blocks evictions, as far as this reconcile
+ *     has tested it
  */
 public record StatusInput(
     ObservedCluster observed,
