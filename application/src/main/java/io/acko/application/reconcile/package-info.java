@@ -1,5 +1,5 @@
 /**
- * One reconcile as a state machine, from observation to requeue, with its stale-cache checks and
+ * The stages of one reconcile, from observation to requeue, with its stale-cache checks and
  * retry backoff. It does no I/O: {@code ReconcileCluster} performs its requests.
  */
 @NullMarked

@@ -49,7 +49,7 @@ public sealed interface Failure {
     }
   }
 
-  /** The API server rejected a request. */
+  /** The API server rejected a request, or the operator refused a backup or a restore. */
   record Rejected(FailureReason reason, String message) implements Failure {}
 
   /** A pod does not run; the message names the pod and the container. */
