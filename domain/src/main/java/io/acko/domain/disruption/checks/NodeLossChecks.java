@@ -137,9 +137,10 @@ public final class NodeLossChecks {
    * Returns a failure for each stopped pod whose departure the other nodes have not noticed. The
    * caller has checked that the cluster key is unchanged.
    *
-   * <p>There is one exception: the old pod was unready, and its replacement is ready. Removing an
-   * unready pod does not change the key. The replacement must then have joined before the key was
-   * recorded, while the pod cache was stale.
+   * <p>There is no failure if the old pod was unready and its replacement is ready. The key does
+   * not change when an unready pod is removed, but it does change when the replacement joins. An
+   * unchanged key therefore means that the replacement had already joined when the operator
+   * recorded the key. This happens if the pod cache was stale.
    */
   private static List<String> unnoticed(SafetyContext context, Disruption disruption) {
     return disruption.pods().entrySet().stream()

@@ -313,7 +313,10 @@ public final class DataLossDetector {
                 PossibleDataLoss.Kind.OVERWRITTEN));
   }
 
-  /** Returns the holders whose stored records a serving cluster lacks, or may have lacked. */
+  /**
+   * Returns the pods whose stored records were, or may have been, missing from the cluster while it
+   * served clients.
+   */
   private static List<String> missedBy(FormedCluster cluster, RecordHolders holders, int replicas) {
     // Restarted servers do not report in which order they came back. Unless min-cluster-size
     // prevented it, the first server may have served alone before the operator could see that.

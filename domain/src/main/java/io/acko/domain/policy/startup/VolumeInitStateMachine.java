@@ -60,9 +60,10 @@ record VolumeInitStateMachine(
   }
 
   /**
-   * Returns the state that the PVC gets when a pod begins to wait for it. The volume is erased only
-   * if the PVC and the pod have the same marker. If the markers differ, other pods may have used
-   * the volume without recording their use.
+   * Returns the state that the PVC gets when a pod begins to wait for it. A StatefulSet gives its
+   * pods and its PVCs the same ID, called the marker. The volume is erased only if the PVC and the
+   * pod have the same marker. If the markers differ, other pods may have used the volume without
+   * recording their use.
    */
   private VolumeInitState begun(
       VolumeInitState.Task task, String marker, Uid pod, ObservedVolumeInit volumeInit) {
