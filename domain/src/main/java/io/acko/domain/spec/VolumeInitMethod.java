@@ -5,9 +5,14 @@ import io.acko.domain.json.ApiEnum;
 /** How a volume is initialized or wiped. The names are the Go operator's. */
 public enum VolumeInitMethod implements ApiEnum {
   NONE("none", true, true),
-  /** Deletes all files, including the hidden ones that the Go operator leaves (F064 in known-faults.md). */
+  /**
+   * Deletes all files, including the hidden ones that the Go operator leaves (F064 in
+   * known-faults.md).
+   */
   DELETE_FILES("deleteFiles", true, false),
-  /** Zeroes the whole device; the Go operator zeroes only the first 1 MiB (F064 in known-faults.md). */
+  /**
+   * Zeroes the whole device; the Go operator zeroes only the first 1 MiB (F064 in known-faults.md).
+   */
   DD("dd", false, true),
   BLKDISCARD("blkdiscard", false, true),
   /** Zeroes the Aerospike device header, so that the server treats the device as empty. */

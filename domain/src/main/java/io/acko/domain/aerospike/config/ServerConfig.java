@@ -92,7 +92,8 @@ public record ServerConfig(Optional<JsonObject> document) {
 
   /**
    * Returns the configured number of a port, for containers and Services. To reach a server, the
-   * operator reads the port number from the pod. The Go operator's pods always declare 3000 (F120 in known-faults.md).
+   * operator reads the port number from the pod. The Go operator's pods always declare 3000 (F120
+   * in known-faults.md).
    */
   public int number(ServerPort port) {
     return networkNumber(port.text(), "port", Short.SIZE).orElse(port.number());

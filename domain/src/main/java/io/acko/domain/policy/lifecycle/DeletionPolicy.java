@@ -85,7 +85,8 @@ public final class DeletionPolicy implements ReconcilePolicy {
 
   /**
    * The StatefulSets are deleted first, or they would recreate the PVCs. Kubernetes keeps a PVC
-   * until its pod has stopped, and the finalizer stays until the last PVC is gone (F068 in known-faults.md).
+   * until its pod has stopped, and the finalizer stays until the last PVC is gone (F068 in
+   * known-faults.md).
    */
   private static Optional<PolicyResult> cleanup(ReconcileContext context) {
     List<Pvc> toDelete =

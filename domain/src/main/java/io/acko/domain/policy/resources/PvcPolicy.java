@@ -33,9 +33,9 @@ import java.util.stream.Stream;
  * pod reuse a stale PVC, the PVC is marked for wiping.
  *
  * <p>PVCs are identified by the cluster UID label, because names are ambiguous between clusters and
- * a recreated cluster has the same name (F047, F048 in known-faults.md). Deletions are derived in every reconcile, so
- * a crash loses none (F046 in known-faults.md). A PVC may hold the last replica, so it is deleted only after the
- * scale-down is verified and the cluster is stable.
+ * a recreated cluster has the same name (F047, F048 in known-faults.md). Deletions are derived in
+ * every reconcile, so a crash loses none (F046 in known-faults.md). A PVC may hold the last
+ * replica, so it is deleted only after the scale-down is verified and the cluster is stable.
  */
 public final class PvcPolicy implements ReconcilePolicy {
   private static final String WHY = "its pod was scaled down and cascadeDelete is true";

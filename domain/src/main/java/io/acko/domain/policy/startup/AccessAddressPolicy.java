@@ -15,8 +15,8 @@ import java.util.Optional;
  *
  * <p>External node addresses and node ports are in objects that a database pod should not have RBAC
  * permission to read. An unknown address is awaited, because a wrong one would send clients to the
- * wrong server (B100 in known-faults.md). The address of a running server is never changed; the condition {@code
- * Degraded} reports a difference.
+ * wrong server (B100 in known-faults.md). The address of a running server is never changed; the
+ * condition {@code Degraded} reports a difference.
  */
 public final class AccessAddressPolicy implements ReconcilePolicy {
 
