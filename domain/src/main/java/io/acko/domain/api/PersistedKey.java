@@ -115,7 +115,7 @@ public enum PersistedKey {
       "the Job of a backup, restore or schedule",
       Writer.OPERATOR,
       "The number of the attempt, and the generation of the resource that the attempt "
-          + "belongs to."),
+          + "belongs to. For a restore, it also says whether an earlier attempt may have written records."),
   BLOCKED_NODES(
       Kind.ANNOTATION,
       "acko.io/blocked-nodes",
@@ -174,7 +174,7 @@ public enum PersistedKey {
   FENCED_VERSION(
       Kind.ANNOTATION,
       "acko.io/fenced-version",
-      "a pod or a StatefulSet",
+      "a pod, a StatefulSet or a PVC",
       Writer.OPERATOR,
       "When a disruption is cancelled, its request may still be on the way. Writing this "
           + "annotation changes the object's resourceVersion, so that the API server rejects the "
@@ -205,7 +205,7 @@ public enum PersistedKey {
       "acko.io/operation-state",
       "a ConfigMap",
       Writer.OPERATOR,
-      "A copy of status.operationStatus. If the status is lost, it keeps the operation from"
+      "A copy of status.operationStatus from the start or end of the operation. If the status is lost, it keeps the operation from"
           + " running again."),
   OPERATOR_NAMESPACE(
       Kind.ANNOTATION,
@@ -238,7 +238,7 @@ public enum PersistedKey {
       "acko.io/reapplied-generation",
       "a StatefulSet",
       Writer.OPERATOR,
-      "The UID and generation at which the operator applied the manifest again."),
+      "The UID and generation that the StatefulSet had when the operator applied the manifest again."),
   REFILL_COMMAND(
       Kind.ANNOTATION,
       "acko.io/refill-command",
@@ -408,7 +408,7 @@ public enum PersistedKey {
   APP_MANAGED_BY(
       Kind.LABEL,
       "app.kubernetes.io/managed-by",
-      "a cluster's objects",
+      "a cluster's objects and backup Jobs",
       Writer.OPERATOR,
       "Marks the object as the operator's. The value is aerospike-ce-kubernetes-operator."),
   STORAGE_FINALIZER(
@@ -416,7 +416,7 @@ public enum PersistedKey {
       "acko.io/storage-finalizer",
       "an AerospikeCluster",
       Writer.OPERATOR,
-      "Delays the deletion of the resource until the operator has cleaned up its PVCs."),
+      "Delays the deletion of the resource until the operator has cleaned up its PVCs, and while spec.lifecycle.deletionProtection is true."),
   AEROSPIKE_READY(
       Kind.POD_CONDITION,
       "acko.io/aerospike-ready",
