@@ -48,7 +48,9 @@ final class ClusterBinding {
         : Optional.of(
             new Failure.Rejected(
                 FailureReason.CLUSTER_DELETED,
-                "AerospikeCluster " + resource.clusterName() + " was deleted meanwhile"));
+                "AerospikeCluster "
+                    + resource.clusterName()
+                    + " was deleted before this backup or restore had completed"));
   }
 
   /**

@@ -157,7 +157,7 @@ final class RestorePolicy {
             .backupNamed(name)
             .map(
                 backup ->
-                    "AerospikeBackup %s is %s. Only a completed backup can be restored; acko backup list shows those in the store"
+                    "AerospikeBackup %s is %s. Only a completed backup can be restored; acko backup list shows the backups in the store"
                         .formatted(name, backup.status().phase().text()))
             .orElse(
                 "AerospikeBackup %s does not exist. If it was deleted, create a restore with spec.source instead"
@@ -350,7 +350,7 @@ final class RestorePolicy {
       long expected = namespace.written() + namespace.existed();
       Optional<Long> records = cluster.records(namespace.name()).known();
       if (records.isEmpty()) {
-        return waitingToCount("a node does not report them");
+        return waitingToCount("an Aerospike node does not report its record count");
       }
       boolean explained =
           cluster
@@ -388,9 +388,12 @@ final class RestorePolicy {
       if (!job.notes().isTrue(JobAttemptPolicy.REPEATED)) {
         return failed(
             FailureReason.NAMESPACE_NOT_EMPTY,
-            "Clients wrote records during the restore, and those were kept (" + counts + ")");
+            "Clients wrote records during the restore, and the clients' records were kept ("
+                + counts
+                + ")");
       }
-      warnings.add("The existing records are from an earlier attempt, unless clients wrote them");
+      warnings.add(
+          "The records that already existed were written by an earlier attempt of this restore, or by clients");
     }
     if (written + existed == 0 && !restore.spec().sets().isEmpty()) {
       warnings.add("The backup has no live record of the sets " + restore.spec().sets());

@@ -103,7 +103,8 @@ final class SchedulePolicy {
                   "Deleted " + pending().stream().filter(id -> !skipped.contains(id)).toList(),
                   skipped.isEmpty()
                       ? List.of()
-                      : List.of(skipped + " stayed, because the store has changed")),
+                      : List.of(
+                          skipped + " could not be deleted safely, because the store has changed")),
               schedule.status().retentionAppliedFor(),
               List.of());
       case JobResult.Failed _,
@@ -325,7 +326,7 @@ final class SchedulePolicy {
       return retention.shownAs(
           JobProgress.State.FAILED,
           BackupReason.RETENTION_FAILED.text(),
-          "Backups continue, but none is deleted: " + retention.message());
+          "Backups continue, but old backups are not deleted: " + retention.message());
     }
     String message =
         next.map(time -> "The next backup is at " + time)
@@ -343,7 +344,7 @@ final class SchedulePolicy {
     if (backup.state().isUnreadable()) {
       return backup.describe() + ". No backup is deleted until you confirm a later one";
     }
-    return "%s. No backup is deleted. To get missing records back, run: acko restore %s -n %s --schedule %s --existing-records Keep, then take a new backup and read this status again. Only if %6$s has the right data, run: kubectl annotate --overwrite aerospikebackupschedule %4$s -n %3$s %s=%s"
+    return "%s. No backup is deleted. To get missing records back, run: acko restore %s -n %s --schedule %s --existing-records Keep, then take a new backup and read this status again. Only if %6$s has the right data, confirm that backup. To do so, run: kubectl annotate --overwrite aerospikebackupschedule %4$s -n %3$s %s=%s"
         .formatted(
             backup.describe(),
             ShellWord.of(schedule.clusterName()),

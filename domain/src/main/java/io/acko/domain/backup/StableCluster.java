@@ -42,7 +42,7 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
       case SafetyResult.Safe(String key) ->
           state.disruption().lastStable().filter(last -> last.clusterKey().equals(key)).isPresent()
               ? withAllPartitions(observed, key, cluster.ignored())
-              : new Reading.Unknown<>("its status does not say yet whether records were lost");
+              : new Reading.Unknown<>("its status does not show yet whether records were lost");
     };
   }
 

@@ -144,7 +144,7 @@ public record Assessment(
   public String advice() {
     List<String> remedies = remedies();
     return remedies.isEmpty()
-        ? "no higher limit or number of pods is enough, so add storage or delete records"
+        ? "neither a higher limit nor more pods would be enough, so add storage or delete records"
         : String.join(", or ", remedies);
   }
 

@@ -16,7 +16,7 @@ public enum HoldSupport {
   MIGRATING("migrations that have begun cannot be held"),
   FORBIDDEN("spec.lifecycle.maxMigrationHold forbids holding migrations"),
   OLDER_PODS(
-      "pods can hold migrations only once all of them were started by this operator version"),
+      "migrations can be held only after all pods have been started by this operator version"),
   SHORT_GRACE_PERIOD("holding migrations needs a terminationGracePeriodSeconds of at least 10");
 
   /**

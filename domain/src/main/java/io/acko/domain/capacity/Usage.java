@@ -63,7 +63,7 @@ public record Usage(
           "use %d%% of indexes-memory-budget, and %s is %d"
               .formatted(percent(), setting, allowedPercent());
       case EVICTION_CUTOFF ->
-          "repeat an earlier eviction, of all records that expire before "
+          "repeat an earlier eviction, which drops all records that expire before "
               + Instant.ofEpochSecond((long) expected);
       case AVAILABLE ->
           "have %d%% of its blocks free, and %s is %d"

@@ -8,15 +8,17 @@ import io.acko.domain.json.ApiEnum;
  * Also, only a good backup allows older backups to be deleted.
  */
 public enum BackupState implements ApiEnum {
-  GOOD("it continues a good backup, or was confirmed"),
-  KEPT("it is the last one from before a drop in records that has recovered"),
-  SUPERSEDED("a later backup was confirmed, or has recovered from its drop in records"),
+  GOOD(
+      "no loss of records was detected since the previous good backup, or the user has confirmed it"),
+  KEPT("it is the last good backup from before the number of records dropped and then recovered"),
+  SUPERSEDED(
+      "a later backup was confirmed, or the number of records dropped in this backup and has since recovered"),
   NEW_CLUSTER("the cluster was created again and has not restored the last good backup"),
   LOSS_REPORTED("the cluster may have lost records since the last good backup"),
   RECORDS_DROPPED(
-      "a namespace has fewer records than in an earlier backup, by more than the schedule's retention.maxRecordDropPercent"),
-  PREVIOUS_UNREADABLE("an earlier backup that it must be compared with is unreadable or gone"),
-  DIVERGED("it continues an older backup than the one that was confirmed"),
+      "a namespace has fewer records than in an earlier backup, and the drop exceeds the schedule's retention.maxRecordDropPercent"),
+  PREVIOUS_UNREADABLE("it must be compared with an earlier backup, which is unreadable or gone"),
+  DIVERGED("its data follows from an older backup, and not from the backup that was confirmed"),
   DAMAGED("its manifest is missing or does not match its own checksum"),
   NEWER_FORMAT("its manifest has a format that only a newer operator can read"),
   DATED_IN_FUTURE("it is dated in the future");

@@ -38,7 +38,7 @@ public enum Reason implements ApiEnum {
       "ForeignNode",
       Category.FOREIGN_NODE,
       "an Aerospike node that is not a pod of this cluster has joined it, or has the node-id of a pod",
-      "find it with asinfo -v peers-clear-std, and stop such nodes one at a time, each after the migrations have ended"),
+      "find it with asinfo -v peers-clear-std, and stop it; if there are several, stop one at a time, and wait for the migrations to end before each stop"),
   DATA_USED_PCT(
       "DataUsedPct",
       Category.STOP_WRITES,
@@ -72,7 +72,7 @@ public enum Reason implements ApiEnum {
   OUT_OF_FREE_BLOCKS(
       "OutOfFreeBlocks",
       Category.STOP_WRITES,
-      "a namespace has only the blocks left that are reserved for defragmentation, so writes fail",
+      "a namespace has no free blocks except those that are reserved for defragmentation, so writes fail",
       "raise data-size or filesize, which restarts the pods and may skip their refill; if the restart waits, add Aerospike nodes or delete records"),
   SET_QUOTA(
       "SetQuota",
@@ -128,7 +128,7 @@ public enum Reason implements ApiEnum {
       "TooManyNodesLost",
       Category.BLOCKED,
       "the number of lost Aerospike nodes has reached the replication factor",
-      "restore them with their storage, or accept the loss with the command in the message, which sets acko.io/allow-data-loss"),
+      "restore the lost nodes with their storage, or accept the loss with the command in the message, which sets acko.io/allow-data-loss"),
   UNREADY_POD_MAY_HOLD_DATA(
       "UnreadyPodMayHoldData",
       Category.BLOCKED,
@@ -157,7 +157,7 @@ public enum Reason implements ApiEnum {
   REFILL_REFUSED(
       "RefillRefused",
       Category.BLOCKED,
-      "a pod whose server cannot start keeps its storage, because the other pods may not hold every record",
+      "the server of a pod cannot start, but the operator does not empty the pod's storage, because the other pods may not hold every record",
       "follow the message, or cancel the refill by removing spec.operations"),
   RECORDS_ON_LOST_NODE(
       "RecordsOnLostNode",
@@ -179,7 +179,7 @@ public enum Reason implements ApiEnum {
       "ReplicasIncomplete",
       Category.BLOCKED,
       "an Aerospike node ran out of free blocks and may lack some writes, and the pod that has those writes would be emptied or removed",
-      "if deleted records have returned after a crash, delete those records again; in any case you can restart all pods once without a refill, or repeat the missing writes, or accept the loss with the command in the message"),
+      "if deleted records have returned after a crash, delete those records again; whatever the cause, you have three options: restart all pods once without a refill, repeat the missing writes, or accept the loss with the command in the message"),
   DATA_NOT_PERSISTED(
       "DataNotPersisted",
       Category.BLOCKED,
@@ -208,7 +208,7 @@ public enum Reason implements ApiEnum {
   WAITING_FOR_VOLUME_EXPANSION(
       "WaitingForVolumeExpansion",
       Category.WAITING,
-      "the spec has larger data files than a PVC can hold yet",
+      "the data files in the spec do not fit until a PVC has been expanded",
       "if the PVC does not grow, check its events, or revert the size and the filesize"),
   VOLUME_EXPANSION_FAILED(
       "VolumeExpansionFailed",
@@ -234,7 +234,7 @@ public enum Reason implements ApiEnum {
       "SuccessorCannotStart",
       Category.BLOCKED,
       "a running pod is not restarted, because the API server would refuse its replacement or no Kubernetes node could run it",
-      "correct the cause that the message names; set spec.lifecycle.preflight to false only if the pod would start after all, because it otherwise stays down"),
+      "correct the cause that the message names; set spec.lifecycle.preflight to false only if you know that the replacement can start; if it cannot, the pod stays down"),
   PREFLIGHT_HAS_NO_ROOM(
       "PreflightHasNoRoom",
       Category.BLOCKED,
@@ -259,7 +259,7 @@ public enum Reason implements ApiEnum {
       "ScaleDownRolledBack",
       Category.BLOCKED,
       "a scale-down was rolled back because records were missing; the pod stays until the spec changes",
-      "check the data, in which deleted records may have returned; then revert the scale-down in the spec and request it again"),
+      "check the data, because deleted records may have returned; then revert the scale-down in the spec and request it again"),
   NODE_HISTORY_UNKNOWN(
       "NodeHistoryUnknown",
       Category.BLOCKED,
@@ -293,8 +293,8 @@ public enum Reason implements ApiEnum {
   SERVER_CLOSES_CONNECTIONS(
       "ServerClosesConnections",
       Category.POD,
-      "a server closes new connections, as it does at proto-fd-max, and the operator reaches no admin port",
-      "restart or scale down the application that holds the connections, not the servers; then raise service.proto-fd-max, and from server 8.1 set network.admin.port"),
+      "a server closes new connections, which happens when it reaches proto-fd-max, and the operator cannot reach an admin port either",
+      "restart or scale down the application that holds the connections, not the servers; then raise service.proto-fd-max, and on server 8.1 or later set network.admin.port"),
   SERVER_NOT_RESPONDING(
       "ServerNotResponding",
       Category.POD,
@@ -324,7 +324,7 @@ public enum Reason implements ApiEnum {
       "StorageFormatUnsupported",
       Category.POD,
       "a data file or device has a format that this server version cannot read",
-      "return to the image and the write-block-size that wrote it, or run acko restart NAME --pod POD --refill"),
+      "return to the image and the write-block-size with which the data was written, or run acko restart NAME --pod POD --refill"),
   STORAGE_TRUNCATED(
       "StorageTruncated",
       Category.POD,
@@ -339,7 +339,7 @@ public enum Reason implements ApiEnum {
       "MetadataDamaged",
       Category.POD,
       "a file with index definitions, UDFs or other system metadata is damaged",
-      "remove the file in the message, from a temporary pod that mounts the PVC; the other Aerospike nodes send its content again"),
+      "mount the PVC in a temporary pod, and remove the file that the message names; the other Aerospike nodes send its content again"),
   VOLUME_OUT_OF_SPACE(
       "VolumeOutOfSpace",
       Category.POD,
@@ -348,7 +348,7 @@ public enum Reason implements ApiEnum {
   VOLUME_NOT_WRITABLE(
       "VolumeNotWritable",
       Category.POD,
-      "the server may not open its files, devices or directories",
+      "the server is not allowed to open its files, devices or directories",
       "set spec.podSpec.securityContext.fsGroup, or run as the user that owns the files; if the file system has become read-only, check the disk"),
   DISK_FAILED(
       "DiskFailed",
@@ -358,12 +358,12 @@ public enum Reason implements ApiEnum {
   OPEN_FILE_LIMIT_TOO_LOW(
       "OpenFileLimitTooLow",
       Category.POD,
-      "the server does not start, because its container may open fewer files than proto-fd-max",
+      "the server does not start, because its container's limit of open files is lower than proto-fd-max",
       "lower service.proto-fd-max in spec.aerospikeConfig to below the limit in the message, or raise the container runtime's hard limit of open files"),
   CONTAINER_CRASHED(
       "ContainerCrashed",
       Category.POD,
-      "a container keeps terminating for a reason that does not follow from the spec alone",
+      "a container keeps terminating, and the spec alone does not explain why",
       "read the container's log with kubectl logs --previous"),
   STATEFUL_SET_NOT_RESTORED(
       "StatefulSetNotRestored",
@@ -429,7 +429,7 @@ public enum Reason implements ApiEnum {
       "PdbDenied",
       Category.OTHER,
       "an admission policy has denied the PDB that blocks pod evictions. The operator needs this PDB for every restart and during migrations",
-      "have this PDB exempted from the policy, which costs no safety, and then set the annotation acko.io/force-reconcile=true; or set spec.disablePDB to true, after which nothing makes a drain wait, and two drains in a row can lose records"),
+      "have this PDB exempted from the policy, which is the safe option, and then set the annotation acko.io/force-reconcile=true; or set spec.disablePDB to true, but then nothing makes a drain wait, and two drains in a row can lose records"),
   SEVERAL_PDBS(
       "SeveralPdbs",
       Category.OTHER,
@@ -533,7 +533,7 @@ public enum Reason implements ApiEnum {
   CONFIG_DRIFT(
       "ConfigDrift",
       Category.SERVICE,
-      "a running server has another value than the spec, for example after a manual set-config; the operator does not set it back",
+      "a running server has a value that differs from the spec, for example after a manual set-config; the operator does not set it back",
       "put the running value into the spec, or set it back with asinfo -v set-config"),
   BACKUP_FAILED(
       "BackupFailed",
@@ -563,7 +563,7 @@ public enum Reason implements ApiEnum {
   REPLICAS_ON_ONE_NODE(
       "ReplicasOnOneNode",
       Category.OTHER,
-      "pods share a Kubernetes node, so its loss would lose records",
+      "pods share a Kubernetes node, so records would be lost if that node were lost",
       "provide a schedulable Kubernetes node for each pod, then set spec.podSpec.multiPodPerHost to false"),
   REPLICAS_IN_ONE_RACK(
       "ReplicasInOneRack",
@@ -818,7 +818,7 @@ public enum Reason implements ApiEnum {
   RESTORING_PODS(
       "RestoringPods",
       Category.PROGRESS,
-      "pods are missing while the spec is untested or has failed, so they start with the previous spec first",
+      "some pods are missing, and the new spec is untested or has failed, so the missing pods start with the previous spec first",
       "wait until the pods have started, or correct the spec"),
   PREFLIGHT_RUNNING(
       "PreflightRunning",
@@ -828,12 +828,12 @@ public enum Reason implements ApiEnum {
   DELETING_STATEFUL_SETS(
       "DeletingStatefulSets",
       Category.PROGRESS,
-      "a deleted cluster waits for its StatefulSets to go",
+      "a deleted cluster waits for its StatefulSets to be deleted",
       "wait; if it persists, check the pods for finalizers"),
   DELETING_PVCS(
       "DeletingPVCs",
       Category.PROGRESS,
-      "a deleted cluster waits for its PVCs to go",
+      "a deleted cluster waits for its PVCs to be deleted",
       "wait; if it persists, check the PVCs for finalizers"),
   PLANNED_CHANGE(
       "PlannedChange",

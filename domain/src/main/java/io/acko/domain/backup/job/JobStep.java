@@ -74,7 +74,7 @@ public enum JobStep {
     if (step.isEmpty() || request.isEmpty()) {
       return JobPlan.end(
           JobReport.jobFailed(
-              "The Job runs an operator image of another version. Set --job-image to the image of the version that started it"));
+              "The Job runs an operator image of another version. Set --job-image to the image of the operator version that started the Job"));
     }
     return step.get().run(request.get(), variables, new JobFacts(files), heads, now);
   }

@@ -35,7 +35,8 @@ record PlainBackup(List<Files> namespaces) {
                 path.startsWith(PersistedKey.BACKUP_OWNER.key())
                     || path.startsWith(PersistedKey.BACKUP_MANIFEST.key()))) {
       return new Reading.Unknown<>(
-          url + " is a single backup of the operator. Move its name from prefix to backupId");
+          url
+              + " is the directory of a single backup that the operator made. Move its name from prefix to backupId");
     }
     if (paths.stream().anyMatch(path -> path.endsWith(".asb") && !RelativePath.isValid(path))) {
       return new Reading.Unknown<>(

@@ -96,7 +96,9 @@ final class RestoreSteps {
       return JobPlan.end(
           JobReport.failed(
               FailureReason.BACKUP_NOT_FOUND,
-              url + " no longer has all of " + String.join(" ", task.namespaces())));
+              url
+                  + " no longer has all of these namespaces: "
+                  + String.join(" ", task.namespaces())));
     }
     Map<String, String> plan = new TreeMap<>(Map.of("indexes", ""));
     for (Files files : selected) {

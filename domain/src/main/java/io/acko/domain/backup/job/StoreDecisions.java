@@ -158,7 +158,7 @@ public final class StoreDecisions {
     }
     return failed(
         FailureReason.BACKUP_NOT_FOUND,
-        "%s has no good backup of cluster %s. To restore another, set backupId; the newest is %s of cluster %s"
+        "%s has no good backup of cluster %s. To restore another backup, set backupId; the newest is %s of cluster %s"
             .formatted(url, cluster, all.getLast().id(), clusterOf(all.getLast())));
   }
 

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 public final class CapacityChecks {
   /** Why the usage is not known for a while after a migration. */
   public static final String RECOUNTING =
-      "the nodes are still freeing and counting what they held in the last migration";
+      "the usage is not known yet, because the nodes are still freeing space and counting records after the last migration";
 
   /** The time allowed for a node to free the blocks of partitions that have migrated away. */
   private static final Duration DEFRAGMENTATION = Duration.ofMinutes(1);
@@ -147,7 +147,7 @@ public final class CapacityChecks {
       return List.of();
     }
     return MigrationHold.unprepared(context).stream()
-        .map(pod -> pod + " has not been told to hold migrations yet")
+        .map(pod -> pod + " does not have the annotation to hold migrations yet")
         .toList();
   }
 

@@ -109,7 +109,8 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   public static Optional<String> skipReason(ObservedCluster observed) {
     List<Preflight> all = ofUntested(observed, new ComputationCache());
     if (!all.isEmpty() && isBroken(observed, RackTopology.of(observed))) {
-      return Optional.of("No server is running, and the change may be the cure");
+      return Optional.of(
+          "No server is running, and the change may be what the servers need to start");
     }
     return all.stream().flatMap(one -> one.skipReason().stream()).findFirst();
   }

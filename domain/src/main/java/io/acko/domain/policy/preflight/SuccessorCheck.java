@@ -45,7 +45,7 @@ import java.util.TreeMap;
 public final class SuccessorCheck {
   /** The text that is appended to the advice if the user can override the wait. */
   private static final String OVERRIDE =
-      "set spec.lifecycle.preflight to false only if the pod would start after all, because it otherwise stays down";
+      "set spec.lifecycle.preflight to false only if you know that the replacement can start; if it cannot, the pod stays down";
 
   /** No watch event reports a change of a quota, a policy or a Kubernetes node. */
   private static final Duration RECHECK = Duration.ofSeconds(30);

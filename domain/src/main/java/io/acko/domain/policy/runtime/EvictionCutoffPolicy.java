@@ -62,7 +62,7 @@ public final class EvictionCutoffPolicy implements ReconcilePolicy {
       String consent = DataLossOverride.of(context.resource()).hint(List.of(namespace));
       return PolicyResult.waitFor(
           Reason.CAPACITY_THRESHOLD,
-          "The scale-up is waiting: %s; wait until then, or add more pods at once, or, %s"
+          "The scale-up is waiting: %s; wait until then, or add more pods at once; alternatively, %s"
               .formatted(scaleUp.describe(breach), consent),
           RECHECK);
     }

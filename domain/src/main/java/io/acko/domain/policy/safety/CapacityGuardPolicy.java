@@ -93,7 +93,7 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
     return PolicyResult.waitFor(
         Reason.SPEC_WOULD_LOSE_DATA,
         NOT_APPLIED
-            + "namespace %s may evict records with the new size, threshold or replication factor, and %s. Revert that edit until the cluster runs or, %s"
+            + "namespace %s may evict records with the new size, threshold or replication factor. The operator cannot check this, because %s. Revert that edit until the cluster runs. Alternatively, %s"
                 .formatted(names.getFirst(), why, consent.hint(names)));
   }
 

@@ -131,7 +131,7 @@ public final class RemediationHints {
           "Repair the file from a copy, or restore another backup by its ID, which acko backup list shows.";
       case NAMESPACE_NOT_FOUND -> "Add the namespace to the cluster's spec.aerospikeConfig.";
       case NAMESPACE_NOT_EMPTY ->
-          "Set spec.existingRecords (--existing-records) to Keep to restore only the missing records, or to Overwrite to replace those in the backup.";
+          "Set spec.existingRecords (--existing-records) to Keep to restore only the missing records, or to Overwrite to replace existing records with their versions from the backup.";
       case NAMESPACE_TOO_SMALL -> "Add pods or storage to the cluster.";
       case CLUSTER_DELETED ->
           "Delete this resource, or retry it if it is meant for the new cluster of that name.";

@@ -221,7 +221,7 @@ public final class Simulation implements OperatorListener {
     return records < NamespaceStatusCalculator.EXACT_RECORDS
         || status.problem(Reason.RECORDS_EVICTED).isPresent()
         || status.problems().stream()
-            .anyMatch(problem -> problem.message().contains("still freeing and counting"));
+            .anyMatch(problem -> problem.message().contains("still freeing space and counting"));
   }
 
   /** Requires that the idle cluster causes no writes. */
