@@ -93,9 +93,22 @@ class RuntimeErrorTest {
     createOrderedClusterThenAddSidecar(3);
     cluster.deletePod("demo-0-0");
     cluster.advance(Duration.ofMinutes(5));
-    assertThat(env.user().pods()).filteredOn(pod -> !pod.pod().ready()).hasSize(2);
+    assertThat(cluster.pods())
+        .filteredOn(pod -> !pod.ready())
+        .extracting(pod -> pod.name())
+        .containsExactly("demo-0-0", "demo-0-2");
+    var before = cluster.pods();
+    List<String> uids = cluster.podUids();
 
-    removeSidecar();
+    cluster.edit(spec -> spec.sidecar("")).await(() -> !cluster.podUids().containsAll(uids));
+
+    // The StatefulSet would not recreate demo-0-2 while demo-0-0 is unready.
+    assertThat(before)
+        .as("the pod that is deleted first")
+        .filteredOn(pod -> !cluster.podUids().contains(pod.uid()))
+        .extracting(pod -> pod.name())
+        .containsExactly("demo-0-0");
+    cluster.awaitPhase(ClusterPhase.COMPLETED);
   }
 
   private void createOrderedClusterThenAddSidecar(int size) {
