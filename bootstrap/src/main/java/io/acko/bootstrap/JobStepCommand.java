@@ -16,8 +16,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What the operator's image runs in a backup Job: it reads the files that earlier containers have
- * written, lets the domain decide, and writes files for the later ones (ADR 0082).
+ * The command that the operator's image runs inside a backup or restore Job. It reads the files
+ * that earlier containers of the Job have written, and passes them to {@link JobStep}. It then
+ * writes the resulting plan as files for the later containers (ADR 0082).
  */
 public final class JobStepCommand {
   private JobStepCommand() {}
@@ -61,7 +62,8 @@ public final class JobStepCommand {
     Map<String, String> files = new TreeMap<>();
     try (Stream<Path> paths = Files.walk(directory)) {
       for (Path path : paths.filter(Files::isRegularFile).toList()) {
-        // Unlike readString, this accepts a damaged manifest and the start of a compressed file.
+        // Files.readString would throw on invalid UTF-8, such as a damaged manifest or the start of
+        // a compressed file.
         files.put(
             directory.relativize(path).toString(), new String(Files.readAllBytes(path), UTF_8));
       }

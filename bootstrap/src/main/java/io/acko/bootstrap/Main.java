@@ -59,7 +59,7 @@ public final class Main implements Callable<Integer> {
 
   /** Runs the command and exits with its exit code. */
   public static void main(String[] args) {
-    // Generating classes costs a short command more time than it saves.
+    // Turn off Guice's class generation. In a short command, it costs more time than it saves.
     System.setProperty("guice_bytecode_gen_option", "DISABLED");
     System.exit(run(args));
   }
@@ -74,7 +74,7 @@ public final class Main implements Callable<Integer> {
    * @return the exit code
    */
   public static int run(String[] args, Module... overrides) {
-    // Every backup waits for this twice, so it uses neither picocli nor Guice.
+    // A job step runs twice in every backup. To start quickly, it uses neither picocli nor Guice.
     if (args.length == 2 && args[0].equals(JobStep.COMMAND)) {
       return JobStepCommand.run(args[1], System.getenv(), new SystemTimeSource().now(), System.err);
     }
@@ -115,7 +115,10 @@ public final class Main implements Callable<Integer> {
     return line;
   }
 
-  /** Gives the command writers that escape its output. The help is our own text, with colors. */
+  /**
+   * Runs the command with writers that escape control characters in its output. The help is not
+   * escaped, because it is our own text and has colors.
+   */
   private static int execute(CommandLine.ParseResult parsed) {
     Integer helpExitCode = CommandLine.executeHelpRequest(parsed);
     if (helpExitCode != null) {

@@ -14,9 +14,15 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** Reads the heads that {@code read-store.sh} has fetched. The zstd format is that of RFC 8878. */
+/**
+ * Reads the first bytes (the "head") of backup files, which {@code read-store.sh} has copied to the
+ * Job's scratch volume. A head can be compressed with zstd, whose format is defined in RFC 8878.
+ */
 record ScratchFileHeads(Path directory) {
-  /** The magic number, no optional fields, and a window of 8 MiB, which covers a whole head. */
+  /**
+   * A zstd frame header: the magic number, no optional fields, and a window of 8 MiB, which covers
+   * a whole head.
+   */
   private static final byte[] FRAME_HEADER = HexFormat.of().parseHex("28b52ffd0068");
 
   private static final byte[] EMPTY_LAST_BLOCK = {1, 0, 0};
@@ -41,15 +47,16 @@ record ScratchFileHeads(Path directory) {
     try (InputStream text = new ZstdInputStream(new ByteArrayInputStream(completeFrame(head)))) {
       return new String(text.readNBytes(JobStep.MAX_HEAD_BYTES), ISO_8859_1);
     } catch (IOException | RuntimeException _) {
-      // The library reports damage with several exceptions. The restore notices from its counts
-      // that definitions are missing.
+      // The zstd library throws several types of exception for damaged data. The restore later
+      // notices from its counts that definitions are missing.
       return "";
     }
   }
 
   /**
-   * Returns the whole blocks of the first frame as a frame of their own. The library holds back a
-   * window of output until a frame ends, so it may return nothing of a frame that is cut off.
+   * Builds a valid zstd frame from the complete blocks at the start of a head. A head can end in
+   * the middle of a frame. The library may return nothing for such a frame, because it buffers up
+   * to one window of output until the frame ends.
    */
   private static byte[] completeFrame(byte[] head) {
     ByteArrayOutputStream frame = new ByteArrayOutputStream();
@@ -76,7 +83,10 @@ record ScratchFileHeads(Path directory) {
     return frame.toByteArray();
   }
 
-  /** Neither absctl nor asbackup uses a dictionary, so the header has no field for one. */
+  /**
+   * Returns the length of a frame header. The header has no dictionary ID, because neither absctl
+   * nor asbackup uses a dictionary.
+   */
   private static int frameHeaderBytes(byte descriptor) {
     boolean singleSegment = (descriptor & 0x20) != 0;
     int sizeFlag = (descriptor >> 6) & 3;

@@ -15,7 +15,10 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Reports invalid arguments in two lines. The default handler hides the error above the help. */
+/**
+ * Reports invalid arguments in two lines. The default handler of picocli prints the whole help
+ * after the error, so the error is easy to miss.
+ */
 final class UsageErrors implements IParameterExceptionHandler {
   @Override
   public int handleParseException(ParameterException error, String[] arguments) {

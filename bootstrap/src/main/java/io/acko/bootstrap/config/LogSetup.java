@@ -36,12 +36,12 @@ public final class LogSetup {
     Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
     root.setLevel(Level.WARN);
     root.addAppender(console);
-    // Warns at every start that the kinds are v1alpha1, which they are.
+    // This logger would warn at every start that our API version is v1alpha1.
     context
         .getLogger("io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils")
         .setLevel(Level.ERROR);
-    // Prints a stack trace at each retry. The operator reports the same error once, in one
-    // sentence.
+    // This logger would print a stack trace at each retry. The operator reports the same error
+    // once, in one sentence.
     context
         .getLogger("io.fabric8.kubernetes.client.informers.impl.cache.Reflector")
         .setLevel(Level.ERROR);

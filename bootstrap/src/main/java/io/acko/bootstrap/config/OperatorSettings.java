@@ -14,7 +14,8 @@ import java.util.Optional;
  * The operator's validated settings.
  *
  * @param namespaces the namespaces to watch; empty for all
- * @param jobImage the operator's own image; empty for the one that a build from source makes
+ * @param jobImage the operator's own image; if empty, the name of the image that is built from
+ *     source is used
  * @param telemetryPort 0 disables the endpoint
  * @param statusPagePort 0 disables the page
  */
@@ -67,9 +68,9 @@ public record OperatorSettings(
   public enum WebhookMode {
     /** The webhook is disabled. */
     OFF,
-    /** The operator creates and rotates them. */
+    /** The operator creates and rotates the certificates. */
     SELF_MANAGED,
-    /** They are mounted, for example from a cert-manager Secret. */
+    /** The certificates are mounted, for example from a cert-manager Secret. */
     EXTERNAL
   }
 
@@ -148,7 +149,8 @@ public record OperatorSettings(
   }
 
   private static ReconcileDelays delays(SettingReader reader) {
-    // The scale-down delay replaces the stability window for a removal, so it must cover it.
+    // Before it removes a pod, the operator waits for the scale-down delay instead of the stability
+    // window. The delay must therefore be the longer of the two.
     requireLess(reader, Setting.STABILITY_WINDOW, Setting.SCALE_DOWN_DELAY);
     return new ReconcileDelays(
         reader.duration(Setting.STABILITY_WINDOW),

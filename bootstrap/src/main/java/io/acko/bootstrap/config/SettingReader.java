@@ -24,7 +24,8 @@ record SettingReader(Map<Setting, String> given) {
   }
 
   Optional<Path> file(Setting setting) {
-    // An empty value is an error, because the default may lead to another Kubernetes cluster.
+    // An empty value is an error, because the default kubeconfig may point to another Kubernetes
+    // cluster.
     return Optional.ofNullable(given.get(setting)).map(value -> readable(setting, value.strip()));
   }
 
@@ -38,7 +39,7 @@ record SettingReader(Map<Setting, String> given) {
 
   List<String> namespaces(Setting setting) {
     String list = text(setting).orElse("");
-    // A list of unset shell variables would otherwise select all namespaces.
+    // Unset shell variables turn "$A,$B" into ",". Such a list must not select all namespaces.
     if (list.matches("[,\\s]+")) {
       throw invalid(setting, list, "a list with at least one namespace");
     }
@@ -50,7 +51,7 @@ record SettingReader(Map<Setting, String> given) {
         .toList();
   }
 
-  /** An empty value means the default. */
+  /** Reads the name of a Kubernetes namespace. An empty value selects the default. */
   String namespace(Setting setting) {
     return namespace(setting, text(setting).orElse(setting.defaultValue()));
   }

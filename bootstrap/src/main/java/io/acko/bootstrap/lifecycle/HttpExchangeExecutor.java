@@ -5,9 +5,9 @@ import java.util.SequencedSet;
 import java.util.concurrent.Executor;
 
 /**
- * Runs each exchange of an HTTP server on a virtual thread. Beyond a limit it interrupts the
- * oldest, which closes its connection. Refusing the newest instead would let slow clients lock out
- * the kubelet and the API server.
+ * Runs each request of an HTTP server on a virtual thread. When too many requests are running, the
+ * executor interrupts the oldest request, which closes its connection. If it refused new requests
+ * instead, slow clients could lock out the kubelet and the API server.
  */
 public final class HttpExchangeExecutor implements Executor {
   private static final int MAX_RUNNING = 256;

@@ -36,8 +36,9 @@ public final class LeaderGatedQueue implements ChangeListener {
   }
 
   /**
-   * A cluster that was deleted is forwarded once more, to release its state. Synchronized so that a
-   * stale result from another informer cannot add it back.
+   * Returns whether to forward a change of this cluster. A deleted cluster is forwarded one last
+   * time, so that its state is released. The method is synchronized, so that another informer
+   * thread with an outdated result cannot add the deleted cluster back.
    */
   private synchronized boolean shouldForward(ClusterKey key) {
     if (exists.test(key)) {

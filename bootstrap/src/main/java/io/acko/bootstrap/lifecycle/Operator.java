@@ -77,7 +77,10 @@ public final class Operator implements AutoCloseable {
     election.start(() -> Thread.ofVirtual().name("lead").start(this::leadAfterSync), lost);
   }
 
-  /** Waits briefly for the caches to sync. If they do not, the reconciles report it. */
+  /**
+   * Waits briefly for the caches to sync, and then starts reconciling. If the caches have not
+   * synced by then, the reconciles report the problem.
+   */
   private void leadAfterSync() {
     long end = System.nanoTime() + SYNC_TIMEOUT.toNanos();
     try {
@@ -97,7 +100,8 @@ public final class Operator implements AutoCloseable {
     backups.stop();
     executor.close();
     backups.close();
-    // After the reconciles, whose writes may call the webhook. Before the caches, which it reads.
+    // Close the webhook after the reconciles, because their writes may call it. Close it before the
+    // caches, because it reads them.
     webhook.close();
     watch.close();
     election.close();

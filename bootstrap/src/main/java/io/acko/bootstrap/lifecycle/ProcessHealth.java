@@ -11,10 +11,11 @@ import java.util.function.BooleanSupplier;
 /**
  * The liveness and readiness checks.
  *
- * <p>Liveness fails if the reconciles or the webhook are stuck or a watch is stale, because a
- * restart fixes that. An unreachable API server does not fail it. Readiness requires current
- * caches, access to the Lease and, if the webhook is enabled, a certificate. It does not depend on
- * leadership.
+ * <p>Liveness fails for problems that a restart fixes: stuck reconciles, a stuck webhook or a stale
+ * watch. Liveness does not fail while the API server is unreachable.
+ *
+ * <p>Readiness requires current caches, access to the Lease and, if the webhook is enabled, a
+ * certificate. A replica does not have to be the leader to be ready.
  */
 public final class ProcessHealth implements HealthCheck {
   /** The threshold of the alert AerospikeOperatorWatchStale. */

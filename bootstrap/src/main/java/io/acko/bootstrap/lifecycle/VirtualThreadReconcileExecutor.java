@@ -22,20 +22,23 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs each reconcile on a virtual thread, and scheduled wake-ups on one timer thread.
  *
- * <p>The executor is saturated while threads wait for a CPU or requests wait for the API server.
- * Otherwise the requests of a thousand clusters that are due together would time out, and healthy
- * nodes would be reported as unreachable. After the warm-up there is no fixed limit, because
- * reconciles that wait for unresponsive nodes would use it up. Polls send no API request and wait
- * only for a CPU.
+ * <p>While threads wait for a CPU or API requests wait to be sent, the executor reports that it is
+ * saturated, so that further reconciles wait. Otherwise, when a thousand clusters are due together,
+ * their requests would time out and healthy Aerospike nodes would be reported as unreachable.
  *
- * <p>The timer polls the clock every second, because the clock can be adjusted and the machine
- * suspended.
+ * <p>The number of reconciles is limited only during a short warm-up. With a permanent limit,
+ * reconciles that wait for unresponsive nodes could block all others.
+ *
+ * <p>A poll only queries Aerospike nodes and sends no API request, so it waits only for a CPU.
+ *
+ * <p>The timer reads the clock every second, because the clock can be adjusted and the machine can
+ * be suspended.
  */
 public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(VirtualThreadReconcileExecutor.class);
   private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
 
-  /** An interrupted reconcile needs time to write its status. */
+  /** The delay before a reconcile is interrupted again. It needs this time to write its status. */
   private static final Duration INTERRUPT_AGAIN = Duration.ofSeconds(30);
 
   private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(2);
@@ -43,15 +46,22 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
   private static final int MAX_RUNNABLE = 4;
 
   /**
-   * The first reconciles load classes and can use a CPU for seconds. Virtual threads are not
-   * preempted, so the node queries of concurrent reconciles would time out.
+   * How long concurrency is limited after the first task starts. The first reconciles load classes
+   * and can use a CPU for seconds. Virtual threads are not preempted, so the node queries of
+   * concurrent reconciles would time out.
    */
   private static final Duration WARM_UP = Duration.ofSeconds(10);
 
-  /** The warm-up starts with one task at a time, and allows one more after this many have ended. */
+  /**
+   * During the warm-up, one task runs at a time until 8 have ended, two until 16 have ended, and so
+   * on.
+   */
   private static final int WARM_UP_STEP = 8;
 
-  /** Higher, so that polls start before reconciles. */
+  /**
+   * A poll waits while more threads than this wait for a CPU. The limit is higher than {@link
+   * #MAX_RUNNABLE}, so that polls start before reconciles.
+   */
   private static final int MAX_RUNNABLE_FOR_POLL = 16;
 
   private static final Duration CPU_WAIT = Duration.ofMillis(2);
@@ -150,8 +160,9 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
   }
 
   /**
-   * Returns whether the timer thread is alive, and reconciles end. An {@link Error} stops the timer
-   * permanently. One stuck reconcile does not count while others end.
+   * Returns whether the timer thread is alive and reconciles still finish. An {@link Error} stops
+   * the timer permanently. A single stuck reconcile is tolerated as long as other reconciles
+   * finish.
    */
   public boolean isAlive() {
     boolean stuck =

@@ -62,7 +62,9 @@ public final class OperatorModule extends AbstractModule {
   /** The operator version. It is part of the circuit breaker's input hash. */
   public static final String VERSION = "0.1.0";
 
-  /** Every request has a much shorter timeout, so only a reconcile that hangs reaches this one. */
+  /**
+   * Every request has a much shorter timeout, so only a reconcile that hangs reaches this limit.
+   */
   private static final Duration RECONCILE_TIMEOUT = Duration.ofMinutes(5);
 
   private final OperatorSettings settings;
@@ -189,7 +191,7 @@ public final class OperatorModule extends AbstractModule {
       ClusterWatch watch,
       TimeSource time,
       @Named(KubernetesModule.REQUESTS_WAIT) BooleanSupplier requestsWait) {
-    // A second executor, because each has only one timer.
+    // Backups get their own executor, because an executor has only one timer.
     return new BackupController(reconcile, watch, execution(time, requestsWait), time);
   }
 
@@ -230,7 +232,10 @@ public final class OperatorModule extends AbstractModule {
     return watch::unreadable;
   }
 
-  /** Each HTTP server gets its own, so that a flood of one does not reach the other. */
+  /**
+   * Each HTTP server gets its own executor, so that an overloaded server does not affect the other
+   * server.
+   */
   @Provides
   static Executor exchanges() {
     return new HttpExchangeExecutor();

@@ -10,7 +10,10 @@ import java.io.InputStream;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
-/** Connects the simulation adapter to the CLI. It cannot be loaded in the operator image. */
+/**
+ * Connects the simulation adapter to the CLI. This class cannot be loaded in the operator image,
+ * which has no simulator.
+ */
 final class SimulatorModule extends AbstractModule {
 
   private final Map<String, String> environment;

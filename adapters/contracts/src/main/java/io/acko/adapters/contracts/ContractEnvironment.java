@@ -40,7 +40,7 @@ public interface ContractEnvironment {
   /** Deletes the cluster and creates another with the same name. */
   ClusterResource recreate(ClusterKey key);
 
-  /** Writes a status under another field manager, as ACKO would. */
+  /** Writes a status under another field manager, as the Go operator would. */
   void writeStatus(ClusterKey key, ClusterStatus status);
 
   /** Creates an object under another field manager. */

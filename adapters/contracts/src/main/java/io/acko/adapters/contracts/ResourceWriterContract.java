@@ -88,7 +88,10 @@ public abstract class ResourceWriterContract {
         .isEmpty();
   }
 
-  /** The API server answers {@code AlreadyExists}, but only after admission. */
+  /**
+   * The API server runs admission before it answers {@code AlreadyExists}, so a dry run also checks
+   * a pod whose name is taken.
+   */
   @Test
   void dryRunJudgesAPodWhoseNameIsTaken() {
     ClusterResource owner = environment().createCluster();
@@ -130,7 +133,10 @@ public abstract class ResourceWriterContract {
     assertThat(writer().dryRun(owner, new WriteStep.Apply(manifest, Optional.of(NONE)))).isEmpty();
   }
 
-  /** For example, the StatefulSet of a deleted cluster that awaits garbage collection. */
+  /**
+   * A name can become free again, for example when the StatefulSet of a deleted cluster is garbage
+   * collected.
+   */
   @Test
   void nameCollisionIsNeverPermanent() {
     ClusterResource owner = environment().createCluster();

@@ -71,7 +71,7 @@ public final class KubernetesModule extends AbstractModule {
    */
   public static final String UNCACHED = "uncached";
 
-  /** The binding name of the supplier of whether API requests are waiting to be sent. */
+  /** The binding name of a supplier that returns whether API requests are waiting to be sent. */
   public static final String REQUESTS_WAIT = "requestsWait";
 
   private static final Duration LEASE_REQUEST = Duration.ofMillis(1500);
@@ -97,7 +97,10 @@ public final class KubernetesModule extends AbstractModule {
     construct(ClusterEditor.class, KubernetesClusterEditor.class);
   }
 
-  /** Binds a singleton that its only public constructor creates from other bindings. */
+  /**
+   * Binds a type to a singleton. Guice calls the only public constructor of the implementation, and
+   * injects its arguments.
+   */
   @SuppressWarnings("unchecked") // A constructor creates instances of its own class.
   private <T> void construct(Class<T> type, Class<? extends T> implementation) {
     bind(type)
@@ -127,7 +130,9 @@ public final class KubernetesModule extends AbstractModule {
     return new RestClient(session.client(), settings.requestTimeout(), limit);
   }
 
-  /** The Lease is in the operator's own namespace. */
+  /**
+   * Adds the operator's own namespace, which is the namespace of the Lease, to each observation.
+   */
   @Provides
   static ClusterObserver observer(InformerClusterObserver caches, KubernetesSettings settings) {
     String namespace = settings.lease().namespace();
@@ -231,7 +236,7 @@ public final class KubernetesModule extends AbstractModule {
     return new KubernetesJobRepository(api.forLeader(), mapper, KubernetesSettings.FIELD_MANAGER);
   }
 
-  /** For the CLI, which takes part in no leader election. */
+  /** Provides the repository for the CLI, which writes without being the leader. */
   @Provides
   @Named(UNCACHED)
   static JobRepository jobsOfUser(RestClient api, KubernetesFailureMapper mapper) {

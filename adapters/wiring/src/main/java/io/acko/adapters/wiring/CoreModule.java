@@ -21,7 +21,7 @@ import io.acko.domain.reconcile.ReconcilePlanner;
 
 /**
  * Wires the reconcile use case to its ports. {@code acko run} combines it with the modules of the
- * real adapters, and the simulator with that of the simulated ones.
+ * real adapters, and the simulator combines it with the module of the simulated adapters.
  */
 public final class CoreModule extends AbstractModule {
   private final ReconcilePlanner reconciliation;

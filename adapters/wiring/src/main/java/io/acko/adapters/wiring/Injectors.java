@@ -21,7 +21,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 
-/** Creates Guice injectors. No other class uses one. */
+/** Creates Guice injectors. No other class uses an injector. */
 public final class Injectors {
   /** Guice 7 cannot read line numbers from Java 25 classes, and logs a stack trace about that. */
   private static final Logger LINE_NUMBERS =

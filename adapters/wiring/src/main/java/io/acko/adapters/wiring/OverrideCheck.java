@@ -86,8 +86,8 @@ final class OverrideCheck {
   }
 
   /**
-   * Fails if nothing injects a binding that looks as if it were meant for the operator, such as
-   * that of a use case or of a port's subtype.
+   * Fails if a user's binding seems meant for the operator, but is never injected. Examples are a
+   * binding of a use case, or of a subtype of a port.
    *
    * @param bindings all bindings of the injector, because a user's class may be bound just in time
    */
@@ -139,7 +139,10 @@ final class OverrideCheck {
         .formatted(annotation, key.getTypeLiteral(), problem, ports);
   }
 
-  /** The name includes the type arguments, as in a set of listeners. */
+  /**
+   * Returns whether a key names or extends a type of the operator. Type arguments count too, as in
+   * a set of listeners.
+   */
   private static boolean concernsOperator(Key<?> key) {
     return OPERATOR_TYPE.matcher(key.getTypeLiteral().toString()).find()
         || extendsOperatorType(key.getTypeLiteral().getRawType());

@@ -1,4 +1,4 @@
-/** The one wiring of the core, which the real and the simulated operator share. */
+/** The Guice wiring of the use cases, which the real and the simulated operator share. */
 @NullMarked
 package io.acko.adapters.wiring;
 

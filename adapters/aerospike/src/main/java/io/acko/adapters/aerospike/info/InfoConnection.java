@@ -24,7 +24,11 @@ final class InfoConnection implements Closeable {
     return new InfoConnection(new Connection(address, deadline.millisLeft()), deadline);
   }
 
-  /** Leaves half of the time, so that the caller can still report why it tried a blocked port. */
+  /**
+   * Connects to a second port after the first port has failed. Connecting may take only half of the
+   * remaining time. If the second port is blocked, the caller then still has time to report the
+   * first error.
+   */
   static InfoConnection openFallback(InetSocketAddress address, Deadline deadline)
       throws IOException {
     return new InfoConnection(

@@ -60,7 +60,8 @@ final class ParallelInfoExecutor {
     try (InfoConnection server = InfoConnection.open(address, deadline)) {
       return query.ask(server);
     } catch (ConnectionClosedException closed) {
-      // The service port comes first, because only its answer shows that clients are served.
+      // Fall back to the admin port. The service port was tried first, because only a response
+      // there shows that the node serves clients.
       InetSocketAddress admin =
           new InetSocketAddress(node.host(), node.adminPort().orElseThrow(() -> closed));
       try (InfoConnection server = InfoConnection.openFallback(admin, deadline)) {

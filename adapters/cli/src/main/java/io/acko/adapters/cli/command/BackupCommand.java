@@ -78,7 +78,10 @@ public final class BackupCommand extends StoreCommand {
         wait);
   }
 
-  /** picocli could not create the subcommand, because it needs the environment. */
+  /**
+   * Adds {@code backup list}. Picocli cannot create this subcommand, because its constructor needs
+   * the {@link CliEnvironment}.
+   */
   @Spec
   void addSubcommand(CommandSpec own) {
     own.addSubcommand("list", new CommandLine(new ListBackupsCommand(env)));

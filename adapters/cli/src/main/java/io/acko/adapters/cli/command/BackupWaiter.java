@@ -22,7 +22,8 @@ final class BackupWaiter {
 
   BackupWaiter(BackupKey key, PrintWriter out) {
     this.key = key;
-    // A line that is redrawn would cut off the cause of a failed attempt, and then erase it.
+    // Print plain lines, even on a terminal. A redrawn line would cut off the cause of a failed
+    // attempt, and then erase it.
     this.printer = new ProgressPrinter(out, false);
   }
 

@@ -2,7 +2,10 @@ package io.acko.adapters.cli.command;
 
 import java.util.Optional;
 
-/** Connects commands to an API server. Without a kubeconfig argument the environment decides. */
+/**
+ * Connects commands to an API server. Without a kubeconfig argument the environment selects the API
+ * server.
+ */
 public interface ClusterConnector {
   /**
    * Opens a connection, which the caller must close.

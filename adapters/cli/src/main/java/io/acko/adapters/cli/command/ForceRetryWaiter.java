@@ -78,7 +78,10 @@ final class ForceRetryWaiter {
         new Result(0, "was reconciled, and its circuit breaker is closed. " + state));
   }
 
-  /** A preflight or the confirmation of a disruption comes before the step that may have failed. */
+  /**
+   * Returns whether the operator is still running a preflight or confirming a disruption. Both come
+   * before the step that may have failed, so the retry has no result yet.
+   */
   private static boolean precedesAttempt(ClusterStatus status) {
     Optional<String> activity = status.condition(ConditionType.RECONCILING).map(Condition::reason);
     return activity.equals(Optional.of(Reason.PREFLIGHT_RUNNING.text()))

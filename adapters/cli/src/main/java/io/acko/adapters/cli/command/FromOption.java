@@ -12,9 +12,9 @@ final class FromOption {
   private FromOption() {}
 
   /**
-   * Rejects an object that differs from its current version only in the Kubernetes namespace. The
-   * output of kubectl has a namespace, which a manifest often omits. The object would then count as
-   * new, and no rule for updates would apply.
+   * Rejects an object whose current version, of the same kind and name, is in another Kubernetes
+   * namespace. The output of kubectl has a namespace, which a manifest often omits. The object
+   * would then count as new, and no rule for updates would apply.
    *
    * @param namespace the namespace of the objects that specify none
    */

@@ -40,7 +40,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lists a store through a Job of its own, so it needs neither the cluster nor the operator. */
+/**
+ * Lists the backups in a store. The command creates its own Job for this, so it needs neither the
+ * Aerospike cluster nor the operator.
+ */
 @Command(
     name = "list",
     description = {
@@ -48,7 +51,7 @@ import picocli.CommandLine.Parameters;
       "Without --from, it uses the store of the cluster's schedule."
     })
 final class ListBackupsCommand extends StoreCommand {
-  /** Removes the Job of an interrupted command. */
+  /** Lets Kubernetes delete the finished Job, in case this command is interrupted. */
   private static final JsonObject CLEANUP =
       JsonObject.of("spec", JsonObject.of("ttlSecondsAfterFinished", JsonValue.of(60)));
 
@@ -96,7 +99,8 @@ final class ListBackupsCommand extends StoreCommand {
             .destination()
             .orElseThrow(() -> new UsageException("the schedule has no valid store"));
     ReadResult<JsonObject> stored = services.reader().stored(key);
-    // This is no error: the list is the same, and after a disaster even the CRD may be missing.
+    // An unreadable cluster is only a warning. The list of backups does not depend on the cluster,
+    // and after a disaster even the CRD may be missing.
     if (stored instanceof ReadResult.Unknown<JsonObject>(String why)) {
       spec.commandLine()
           .getErr()
@@ -142,7 +146,7 @@ final class ListBackupsCommand extends StoreCommand {
   private int print(List<List<String>> rows, BackupDestination store) {
     out().println("Backups in " + store.url() + ": " + rows.size());
     rows.addFirst(COLUMNS);
-    // Wrapping would break the IDs, which are there to be copied.
+    // Do not wrap the table, so that users can copy the IDs.
     new TextWriter(out(), Short.MAX_VALUE).table("", rows);
     return confirm
         .filter(id -> rows.stream().noneMatch(row -> row.getFirst().equals(id) && isGood(row)))

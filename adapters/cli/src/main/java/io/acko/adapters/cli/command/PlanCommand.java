@@ -130,7 +130,10 @@ public final class PlanCommand extends CliCommand {
     return OfflineValidator.kind(given).equals(Optional.of(ValidatedResourceKind.TEMPLATE));
   }
 
-  /** With two versions in one input, the current spec would also get the values of the last. */
+  /**
+   * Rejects an input with two different versions of a template. The last version would be used for
+   * both the current and the new spec.
+   */
   private static void requireOneVersionOfEachTemplate(List<ParsedResource> given) {
     Map<String, JsonObject> seen = new TreeMap<>();
     for (ParsedResource template : given.stream().filter(PlanCommand::isTemplate).toList()) {
@@ -266,7 +269,8 @@ public final class PlanCommand extends CliCommand {
     List<String> unknownSettings = unknownSettings(cluster);
     PlanPrinter plan = printer.apply(preview);
     plan.printChange(writer());
-    // Without the records, the simulation would complete a rollout that has to wait.
+    // Skip the simulation if the capacity forecast predicts a wait. The simulated cluster lacks the
+    // real records, so it would complete the rollout.
     boolean showsRollout = !noSimulation && preview.forecast().waits().isEmpty();
     if (showsRollout && !unknownSettings.isEmpty()) {
       skipSimulation(
@@ -339,8 +343,8 @@ public final class PlanCommand extends CliCommand {
   /** One spec change. {@code before} is empty for a new cluster. */
   private record Change(Optional<InputCluster> before, InputCluster after) {
     /**
-     * Returns the templates to start with: the current version of the one that the cluster uses,
-     * and the new version of the others.
+     * Returns the templates with which the simulation starts. The template that the cluster uses
+     * now has its current version. All other templates have their new version.
      */
     Map<String, JsonObject> templates() {
       Map<String, JsonObject> current =

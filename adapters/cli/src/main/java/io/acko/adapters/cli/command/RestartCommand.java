@@ -28,7 +28,10 @@ import picocli.CommandLine.Option;
       "5:not finished within --timeout; still requested"
     })
 public final class RestartCommand extends ClusterCommand {
-  /** With its prefix, an ID uses 19 of the 20 allowed characters. */
+  /**
+   * The time in an operation ID. With the prefix {@code cli-}, an ID has 19 of the 20 allowed
+   * characters.
+   */
   private static final DateTimeFormatter ID =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 

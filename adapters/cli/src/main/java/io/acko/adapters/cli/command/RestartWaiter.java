@@ -22,7 +22,10 @@ final class RestartWaiter {
   private static final int BLOCKED = 4;
   private static final int TIMED_OUT = 5;
 
-  /** Safety checks fail for some seconds in every restart, so only a lasting block is a result. */
+  /**
+   * How long a restart must be blocked before the command stops waiting. Safety checks fail for a
+   * few seconds in every restart.
+   */
   private static final Duration BLOCKED_AFTER = Duration.ofMinutes(1);
 
   private static final String STILL_REQUESTED =
@@ -67,7 +70,8 @@ final class RestartWaiter {
     if (spec.paused()) {
       return Optional.of(unfinished(BLOCKED, "is paused", "run acko resume"));
     }
-    // An older status can show a breaker or a block that the new generation resets.
+    // Ignore the status of an older generation. It can show an open circuit breaker or a blocked
+    // change that the new generation resets.
     if (!object
         .text("metadata", "generation")
         .equals(Optional.of(String.valueOf(status.observedGeneration())))) {
@@ -85,7 +89,11 @@ final class RestartWaiter {
         : blocked(status, elapsed);
   }
 
-  /** An operation is complete when its last pod is ready, which can be before migrations end. */
+  /**
+   * Returns the result if the restart has failed, or if it is complete and the cluster is stable.
+   * The operation is already complete when its last pod is ready, which can be before migrations
+   * end.
+   */
   private static Optional<Result> ended(
       OperationState run, ClusterStatus status, Duration elapsed) {
     DisruptionState disruption = status.operatorState().disruption();
@@ -105,7 +113,11 @@ final class RestartWaiter {
     };
   }
 
-  /** Migrations, a backup and a closed maintenance window end without the user's help. */
+  /**
+   * Returns a result if the restart has been blocked for {@link #BLOCKED_AFTER}. Waiting for
+   * migrations, a backup or a maintenance window does not count, because these waits end without
+   * the user's help.
+   */
   private Optional<Result> blocked(ClusterStatus status, Duration elapsed) {
     Optional<Problem> blocked =
         status

@@ -122,7 +122,10 @@ public final class RestoreCommand extends StoreCommand {
             });
   }
 
-  /** The operator would wait for a backup that does not exist, so a wrong name is reported here. */
+  /**
+   * Restores from an AerospikeBackup. A wrong name is reported here, because the operator would
+   * keep waiting for a backup that does not exist.
+   */
   private int ofBackup(CliServices services, ClusterKey key, JsonObjectBuilder restore) {
     BackupKey source = new BackupKey(BackupKind.BACKUP, key.namespace(), backup.orElseThrow());
     return switch (services.backups().stored(source)) {

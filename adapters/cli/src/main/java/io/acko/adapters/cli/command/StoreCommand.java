@@ -22,7 +22,10 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A subcommand that works on a backup store, which a URL or a schedule of the cluster names. */
+/**
+ * A subcommand that works on a backup store. The store is given by a URL, or taken from a backup
+ * schedule of the cluster.
+ */
 abstract class StoreCommand extends CliCommand {
   private static final Pattern URL = Pattern.compile("(s3|azure|pvc)://([^/]+)/*(.*?)/*");
   private static final Map<String, String> ROOT_FIELDS =
@@ -131,7 +134,7 @@ abstract class StoreCommand extends CliCommand {
                 : "; set --schedule to one of: " + String.join(", ", names)));
   }
 
-  /** Returns the cluster's name and the time. */
+  /** Returns a resource name that consists of the cluster's name and the current time. */
   String generatedName(ClusterKey cluster) {
     String name = cluster.name();
     return name.substring(0, Math.min(name.length(), MAX_PREFIX_LENGTH))
@@ -141,7 +144,7 @@ abstract class StoreCommand extends CliCommand {
   /** Creates a backup or restore, waits for it if requested, and returns the exit code. */
   int create(CliServices services, BackupKey key, JsonObject fields, WaitOptions wait) {
     Optional<Duration> timeout = wait.timeout();
-    // Names a missing CRD, which the response to a create does not.
+    // Read before creating. If the CRD is missing, only the error of the read explains this.
     Optional<String> error =
         services.backups().stored(key) instanceof ReadResult.Unknown<JsonObject>(String why)
             ? Optional.of(why)

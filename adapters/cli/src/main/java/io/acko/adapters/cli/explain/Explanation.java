@@ -46,7 +46,10 @@ public final class Explanation {
         || TopicPrinter.print(name, writer);
   }
 
-  /** Prints a field of a backup, restore or schedule. A leading kind selects one of them. */
+  /**
+   * Prints a field of a backup, restore or schedule. A name that starts with a kind, such as {@code
+   * AerospikeRestore.spec}, selects only that kind.
+   */
   private boolean printBackupFields(TextWriter writer) {
     List<String> printed = new ArrayList<>();
     for (BackupKind kind : BackupKind.values()) {

@@ -54,7 +54,8 @@ final class ParameterPrinter {
   }
 
   /**
-   * Returns an empty string for a rarely used parameter. The storage engines share their entries.
+   * Returns the description of the parameter; empty for a rarely used parameter. All storage
+   * engines share the same descriptions.
    */
   private String meaning() {
     String section = context.replaceFirst("storage-engine-.*", "storage-engine");

@@ -45,7 +45,7 @@ final class StatusGlossary {
     }
   }
 
-  /** Loads a file. {@code kind} applies to the terms that no earlier file has. */
+  /** Loads a properties file. Each term that has no category yet gets the category {@code kind}. */
   private void read(String name, String kind) {
     meanings.putAll(load(name));
     meanings

@@ -3,7 +3,9 @@ package io.acko.adapters.cli.importer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Changes the entries of a file in place, and records a note for each decision. */
+/**
+ * Changes the entries of an {@code aerospike.conf} in place, and records a note for each decision.
+ */
 final class ConfEditor {
   private final List<ConfImport.Note> notes = new ArrayList<>();
 
@@ -20,7 +22,7 @@ final class ConfEditor {
     to.children().add(replacement);
   }
 
-  /** Gives a setting its only value, whether or not the section has it. */
+  /** Adds a setting to a section, or replaces the values that the setting already has there. */
   void set(ConfEntry section, ConfEntry setting, String why) {
     String decision = "now " + setting.text() + ", because " + why;
     if (!section.has(setting.name())) {

@@ -55,14 +55,17 @@ record ConfEntry(int line, String name, String value, boolean isSection, List<Co
     return all(key).reversed().stream().findFirst();
   }
 
-  /** Returns the value as a number of bytes; empty if it is not one. */
+  /** Returns the value as a number of bytes; empty if the value is not a size. */
   Optional<Long> size() {
     return ConfNumberParser.size(value)
         .filter(bytes -> bytes.bitLength() < 54)
         .map(BigInteger::longValue);
   }
 
-  /** Returns the value of a child as a number, or the fallback if it is absent or not one. */
+  /**
+   * Returns the value of a child as a number, or the fallback if the child is absent or not a
+   * number.
+   */
   long number(String key, long fallback) {
     return get(key).flatMap(ConfEntry::size).orElse(fallback);
   }
@@ -107,7 +110,7 @@ record ConfEntry(int line, String name, String value, boolean isSection, List<Co
     return amount % GIB == 0 ? amount / GIB + "G" : amount / MIB + "M";
   }
 
-  /** Returns a setting that stems from this line. */
+  /** Returns a new setting with the line number of this entry. */
   ConfEntry as(String otherName, Object otherValue) {
     return new ConfEntry(line, otherName, otherValue.toString(), false, List.of());
   }

@@ -29,7 +29,10 @@ import java.util.TreeMap;
  * @param notes in the order of their lines
  */
 public record ConfImport(JsonObject cluster, List<Note> notes) {
-  /** The settings and defaults of older servers are not known. */
+  /**
+   * The oldest server that can be imported. The settings and defaults of older servers are not
+   * known.
+   */
   public static final int OLDEST_MAJOR_VERSION = 4;
 
   private static final String CONFIG = "spec.aerospikeConfig";
@@ -38,7 +41,7 @@ public record ConfImport(JsonObject cluster, List<Note> notes) {
   public record Note(int line, String text, boolean isError) {}
 
   /**
-   * What the file does not say.
+   * The inputs of an import that the file does not contain.
    *
    * @param size empty to derive it from the file
    * @param deviceBytes the size of each old raw device; required if the file names one
@@ -82,8 +85,9 @@ public record ConfImport(JsonObject cluster, List<Note> notes) {
   }
 
   /**
-   * An unknown setting in an existing file is more likely from an old server than from a new one,
-   * and the new cluster has no preflight to find out.
+   * Converts a validation finding to a note. An unknown setting becomes an error, because in an
+   * existing file it is more likely obsolete than new. Also, a new cluster runs no preflight that
+   * would test the setting on a real server.
    */
   private static Note note(int line, ValidationFinding finding) {
     if (!finding.rule().equals(ConfigValidationResult.LEFT_TO_SERVER)) {
@@ -95,7 +99,7 @@ public record ConfImport(JsonObject cluster, List<Note> notes) {
     return new Note(line, text, /* isError= */ true);
   }
 
-  /** A missing setting has the line of its section. */
+  /** Returns the line of a setting, or the line of its section if the setting is missing. */
   private static int lineOf(String path, NavigableMap<String, Integer> lines) {
     return lines.descendingKeySet().stream()
         .filter(path::startsWith)

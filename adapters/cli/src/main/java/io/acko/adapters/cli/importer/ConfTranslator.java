@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /**
  * Rewrites the settings of servers 4.x to 8.x for a pod with the current server, and records each
- * decision. What it does not know stays as it is, for validation to accept or reject.
+ * decision. Unknown settings stay unchanged, and validation later accepts or rejects them.
  */
 final class ConfTranslator {
   private static final ResourceBundle RULES =

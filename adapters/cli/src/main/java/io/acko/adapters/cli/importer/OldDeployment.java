@@ -16,10 +16,16 @@ import java.util.stream.Stream;
 record OldDeployment(Optional<Integer> pods, Optional<ServerVersion> version) {
   private static final List<String> WORKLOADS = List.of("StatefulSet", "Deployment");
 
-  /** Images such as aerospike-tools have versions of their own. */
+  /**
+   * Matches only server images. The tag of another image, such as aerospike-tools, is not a server
+   * version.
+   */
   private static final String SERVER_IMAGE = "(.*/)?aerospike(-server[\\w-]*)?:.*";
 
-  /** Reads the chart values beside a configuration, or the workloads that mount its copies. */
+  /**
+   * Reads the size and version from the chart values next to a configuration, or from the workload
+   * that mounts the configuration.
+   */
   static OldDeployment of(List<EmbeddedConf> copies, List<ParsedResource> documents) {
     if (copies.size() == 1 && copies.getFirst().document().kind().isEmpty()) {
       return ofChartValues(copies.getFirst());
@@ -50,7 +56,7 @@ record OldDeployment(Optional<Integer> pods, Optional<ServerVersion> version) {
         given.serverVersion().or(() -> version));
   }
 
-  /** Says what {@link #complete} takes from the YAML. */
+  /** Returns notes for the user about the values that {@link #complete} takes from the YAML. */
   List<String> notes(ConfImport.Options given) {
     List<String> notes = new ArrayList<>();
     if (given.size().isEmpty() && pods.isPresent()) {

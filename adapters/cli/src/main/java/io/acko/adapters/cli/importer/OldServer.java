@@ -5,13 +5,19 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.ResourceBundle;
 
-/** The versions that may have run a file, as the user or the settings of the file tell. */
+/**
+ * The range of versions that the old Aerospike server may have. The user states the version, or the
+ * range is derived from the settings in the file.
+ */
 record OldServer(ServerVersion oldest, ServerVersion newest) {
   private static final ResourceBundle FACTS =
       ResourceBundle.getBundle(OldServer.class.getPackageName() + ".versions", Locale.ROOT);
   private static final OldServer ANY = new OldServer(version("4.0"), ServerVersion.NEWEST);
 
-  /** Dates a file, and rejects the settings that a stated version would not have started with. */
+  /**
+   * Derives the range from the settings in a file. If the version is stated, uses that version
+   * instead, and rejects the settings that it does not support.
+   */
   static OldServer of(ConfEntry root, Optional<ServerVersion> stated, ConfEditor editor) {
     if (stated.isPresent()) {
       OldServer server = new OldServer(stated.get(), stated.get());
@@ -22,7 +28,8 @@ record OldServer(ServerVersion oldest, ServerVersion newest) {
     if (dated.isImpossible()) {
       return ANY;
     }
-    // Every other file has memory-size, which the servers 4.2 to 6.4 require.
+    // Servers 4.2 to 6.4 require memory-size, which limits the range to 6.4. A file without such an
+    // old setting is therefore assumed to be from 7.0 or later.
     return dated.isUpTo("6.4") ? dated : dated.and(range("7.0.."));
   }
 
@@ -36,7 +43,10 @@ record OldServer(ServerVersion oldest, ServerVersion newest) {
     return oldest.compareTo(version(version)) <= 0;
   }
 
-  /** Writes out a default that the current server lacks, if the old one certainly had it. */
+  /**
+   * Adds a setting with its old default value, if the old server certainly had that default. If it
+   * only may have had that default, records a note instead.
+   */
   void addDefault(ConfEntry section, String name, ConfEditor editor) {
     String[] fact = FACTS.getString("default/" + name).split(" ", 2);
     String last = fact[0];

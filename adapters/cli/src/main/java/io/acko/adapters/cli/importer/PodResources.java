@@ -26,7 +26,10 @@ final class PodResources {
     this.editor = editor;
   }
 
-  /** A PVC outlives its Kubernetes node, so a shadow file or device is not carried over. */
+  /**
+   * Adds the storage and memory of a namespace, and replaces its file and device paths. Shadow
+   * files and shadow devices are dropped, because a PVC outlives its Kubernetes node.
+   */
   void add(ConfEntry namespace, long deviceBytes) {
     ConfEntry engine = namespace.engine();
     List<ConfEntry> files = engine.all("file");
@@ -46,7 +49,10 @@ final class PodResources {
     memoryUses.add(memoryUse(namespace, limits));
   }
 
-  /** Returns {@code spec.storage.volumes}. Index definitions and UDFs need a file system too. */
+  /**
+   * Returns {@code spec.storage.volumes}. A pod with only raw devices also gets a small file
+   * system, for index definitions and UDFs.
+   */
   List<JsonObject> volumes() {
     List<JsonObject> volumes = new ArrayList<>();
     if (fileBytes > 0) {

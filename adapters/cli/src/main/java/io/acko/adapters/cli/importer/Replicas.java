@@ -11,7 +11,10 @@ final class Replicas {
   private static final int LARGEST_SIZE = 8;
   private static final List<String> LOCAL_HOSTS = List.of("localhost", "127.0.0.1");
 
-  /** Each of these applies to one node, and counts replicas like masters. */
+  /**
+   * The limits that are doubled when the replication factor is raised from 1 to 2. Each limit
+   * applies to one Aerospike node, and counts both master and replica records.
+   */
   private static final List<String> AMOUNTS =
       List.of(
           "memory-size",
@@ -35,15 +38,18 @@ final class Replicas {
   }
 
   /**
-   * Returns whether a namespace is a cache: it evicted records, and lost them in every restart. No
-   * other namespace is taken for one, because that would allow data loss.
+   * Returns whether a namespace is a cache: it evicts records, has one replica and is stored only
+   * in memory. The definition is strict, because data loss is allowed for a cache.
    */
   static boolean isCache(ConfEntry namespace) {
     boolean evicts = namespace.evicts() || namespace.number("high-water-memory-pct", 0) > 0;
     return evicts && factor(namespace) == 1 && !namespace.isPersistent();
   }
 
-  /** Adjusts the factor, and returns how many times as much a node must hold as a result. */
+  /**
+   * Adjusts the replication factor of a namespace. Returns 2 if the factor was raised from 1 to 2,
+   * so that each node must hold twice as much data. Otherwise returns 1.
+   */
   int fit(ConfEntry namespace) {
     ConfEntry source = namespace.get(FACTOR).orElse(namespace);
     if (size >= 1 && factor(namespace) > size) {
@@ -62,7 +68,7 @@ final class Replicas {
     return 2;
   }
 
-  /** Says what restarts mean for a translated namespace. */
+  /** Records a note about the effect of pod restarts on a translated namespace. */
   void explainRestarts(ConfEntry namespace, boolean isCache) {
     String advice = "If it is a cache, list it in spec.lifecycle.cacheNamespaces";
     if (isCache) {

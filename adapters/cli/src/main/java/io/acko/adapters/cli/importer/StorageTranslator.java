@@ -27,10 +27,13 @@ final class StorageTranslator {
   private static final int OLD_MEMORY_STOP_PERCENT = 90;
   private static final int OLD_CACHED_BLOCKS = 256;
 
-  /** At the default of 50, dead records can take as much memory as live ones. */
+  /**
+   * The defragmentation threshold for data in memory. At the default of 50, obsolete records can
+   * take as much memory as live records.
+   */
   private static final int DEFRAG_IN_MEMORY_PERCENT = 75;
 
-  /** The part of an old disk that is taken to have been fragmented when writes stopped. */
+  /** The percentage of an old disk that is assumed to be lost to fragmentation when writes stop. */
   private static final int OLD_FRAGMENTS_PERCENT = 5;
 
   private final ConfEntry namespace;
@@ -78,7 +81,10 @@ final class StorageTranslator {
     }
   }
 
-  /** Admission would default to the smallest size, which may not hold the old data. */
+  /**
+   * Rejects a namespace without a size. Admission would default to the smallest size, which may not
+   * hold the old data.
+   */
   private void rejectMissingSize() {
     String advice =
         "the file does not say how large namespace %s is; add %s. If the old server is 4.0 or 4.1, which had a default, use --server-version instead";
@@ -97,7 +103,10 @@ final class StorageTranslator {
     }
   }
 
-  /** These settings are consumed here, so validation does not see them. */
+  /**
+   * Rejects malformed sizes and percentages. The translation replaces these settings, so the later
+   * validation does not see the original values.
+   */
   private void rejectMalformedNumbers() {
     Stream.concat(namespace.all(MEMORY_SIZE).stream(), engine.all(FILESIZE).stream())
         .filter(entry -> entry.size().orElse(0L) == 0)
@@ -108,7 +117,10 @@ final class StorageTranslator {
         .forEach(entry -> editor.reject(entry, "this is not a percentage; use 0 to 100"));
   }
 
-  /** Before 7.0, records in memory left no gaps, and memory-size bounded them, not their files. */
+  /**
+   * Translates an in-memory namespace of a server before 7.0. On those servers, memory was not
+   * fragmented, and {@code memory-size} limited the data in memory, not the size of the files.
+   */
   private void inMemory() {
     ConfEntry source = namespace.get(MEMORY_SIZE).orElseThrow();
     long memory = source.size().orElse(0L);
@@ -178,13 +190,17 @@ final class StorageTranslator {
     evictAt(percentOf(old, mark), needed);
   }
 
-  /** Since 7.1, blocks have 8 MiB, so the reserved ones are a large part of a small file. */
+  /**
+   * Returns the bytes of file storage that the data of a server up to 7.0 needs now; otherwise 0.
+   * Since 7.1, a write block has 8 MiB, so the reserved blocks take a large part of a small file.
+   */
   private long neededForFiles() {
     if (!server.isUpTo("7.0") || !engine.has("file") || engine.number(FILESIZE, 0) == 0) {
       return 0;
     }
     NamespaceLimits limits = limits();
-    // The forecast takes a limit as reached at exactly its amount.
+    // Subtract one byte, because the capacity forecast treats usage equal to a limit as reaching
+    // it.
     long held = percentOf(limits.totalBytes(), oldDiskLimitPercent()) - 1;
     return Sizing.storageBytes(limits, held, 100);
   }
@@ -197,7 +213,7 @@ final class StorageTranslator {
     return leastAboveZero(used, 100 - free - OLD_FRAGMENTS_PERCENT);
   }
 
-  /** Replaces the old thresholds with one at the same amount of data. */
+  /** Replaces the old eviction thresholds with a single threshold at the same amount of data. */
   private void evictAt(long bytes, long totalBytes) {
     ConfEntry threshold =
         engine.as(EVICT_USED, Math.max(1, Math.round(100.0 * bytes / totalBytes)));
@@ -214,7 +230,10 @@ final class StorageTranslator {
     }
   }
 
-  /** Before 7.1, the write block was also the largest record and the unit of the cache. */
+  /**
+   * Translates {@code write-block-size}. Before 7.1, it also set the maximum record size and the
+   * unit of {@code post-write-queue}.
+   */
   private void writeBlocks() {
     long block = engine.number("write-block-size", MIB);
     if (block != MIB && !engine.value().equals("memory")) {
@@ -245,7 +264,7 @@ final class StorageTranslator {
     return (long) ((double) bytes * percent / 100);
   }
 
-  /** A threshold of 0 is disabled. */
+  /** Returns the lower of two thresholds. A threshold of 0 is disabled, and is ignored. */
   private static long leastAboveZero(long one, long other) {
     return LongStream.of(one, other).filter(amount -> amount > 0).min().orElse(0);
   }

@@ -29,7 +29,10 @@ public final class BackupPrinter {
         .orElse("the operator has not written a status yet");
   }
 
-  /** The age counts from the start, because later writes may be missing from the backup. */
+  /**
+   * Describes the last backup. Its age counts from its start, because later writes may be missing
+   * from the backup.
+   */
   static String last(LastBackup backup, Instant now) {
     return "%s, started %s, at %s"
         .formatted(backup.name(), RelativeTime.of(backup.startTime(), now), backup.location());

@@ -51,7 +51,7 @@ public final class ClusterListPrinter {
     out.flush();
   }
 
-  /** Returns the JSON form. Scripts rely on its fields, so only add to them. */
+  /** Returns the JSON form. Scripts rely on its fields, so never rename or remove a field. */
   public JsonObject document() {
     return JsonObject.of(
         "clusters",

@@ -13,7 +13,7 @@ import java.util.Map;
  * @param events oldest first
  * @param backups the cluster's backups, restores and schedules
  * @param podNodes the Kubernetes node of each scheduled pod
- * @param zones the zone of those nodes that have one and could be read
+ * @param zones the zone of each Kubernetes node, if it is known
  */
 public record ClusterReport(
     JsonObject object,

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 
 /** Prints the capacity forecast, the waits and the verdict of a change. */
 final class ForecastPrinter {
-  /** A limit is shown from this part of it, even if another one is nearer. */
+  /** A limit that is at least 80% used is shown, even if another limit would be reached first. */
   private static final double NEAR = 0.8;
 
   private final ChangePreview preview;
@@ -46,7 +46,10 @@ final class ForecastPrinter {
     }
   }
 
-  /** The steps of a rollout are alike, so a figure is printed again only if it is higher. */
+  /**
+   * Prints the forecast for one step. The steps of a rollout are similar, so a usage is printed
+   * again only if it is higher than in the earlier steps.
+   */
   private static void printStep(TextWriter writer, Assessment step, Map<List<?>, Long> highest) {
     List<Usage> peaks = step.expected().peaks();
     List<Usage> shown = new ArrayList<>();
@@ -185,8 +188,15 @@ final class ForecastPrinter {
   }
 
   /**
-   * The operator does not wait at every limit: a restart may add room, the user may have consented,
-   * a cache may evict, or the limit may be reached without the change too.
+   * Returns the verdict for a change that would not wait. Such a change can still reach a limit,
+   * because the operator may proceed in these cases:
+   *
+   * <ul>
+   *   <li>The restart adds room.
+   *   <li>The user has consented.
+   *   <li>A cache evicts records.
+   *   <li>The limit is also reached without the change.
+   * </ul>
    */
   private String proceeding() {
     List<Usage> stopping = preview.forecast().stoppingWrites();

@@ -25,7 +25,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The JSON form of {@code acko plan}. Scripts rely on its fields, so only add to them. */
+/**
+ * The JSON form of {@code acko plan}. Scripts rely on its fields, so never rename or remove a
+ * field.
+ */
 public final class PlanDocument {
   private final List<JsonObject> clusters = new ArrayList<>();
   private final List<ValidationResult> validated = new ArrayList<>();

@@ -195,7 +195,7 @@ public final class PlanPrinter {
     if (steps.isEmpty() && awaited.isEmpty()) {
       writer.line("  has nothing to do");
     }
-    // Every edit waits for this status update.
+    // Every edit waits until the status has the new generation, so this is not shown as a wait.
     List<WaitReason> shown =
         awaited.stream().filter(one -> one.reason() != Reason.GENERATION_NOT_OBSERVED).toList();
     if (steps.isEmpty() && shown.size() < awaited.size()) {

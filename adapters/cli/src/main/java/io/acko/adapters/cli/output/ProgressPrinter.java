@@ -24,7 +24,10 @@ public final class ProgressPrinter {
   private static final int BAR_WIDTH = 20;
   private static final String ERASE_LINE = "\r\033[K";
 
-  /** A line that wraps cannot be erased, and the width of the terminal is not known. */
+  /**
+   * Turns off the terminal's line wrapping. A wrapped line cannot be erased, and the width of the
+   * terminal is not known here.
+   */
   private static final String WRAP_OFF = "\033[?7l";
 
   private static final String WRAP_ON = "\033[?7h";
@@ -53,8 +56,9 @@ public final class ProgressPrinter {
   }
 
   /**
-   * Returns the headline, with a summary for the waits that every restart has. A warning about
-   * capacity can last for months and stops no change, so it does not replace the current step.
+   * Returns the cluster's main problem, or else its current step. The waits that occur in every
+   * restart are summarized. A capacity warning does not replace the current step, because it can
+   * last for months and stops no change.
    */
   public static String reason(ClusterStatus status) {
     Headline headline = Headline.of(status);
@@ -66,7 +70,8 @@ public final class ProgressPrinter {
     if (status.problem(Reason.GENERATION_NOT_OBSERVED).isPresent()) {
       return "Running the safety checks";
     }
-    // The checks for the next pod fail as long as the current one is down.
+    // While a pod restarts, the safety checks for the next pod fail. Name the restarting pod
+    // instead of these expected failures.
     return status
         .operatorState()
         .journal()
@@ -78,7 +83,10 @@ public final class ProgressPrinter {
         .orElse(whole);
   }
 
-  /** Returns the reason of the phase; from a condition if {@code phaseReason} is truncated. */
+  /**
+   * Returns {@code phaseReason}. If it is truncated, returns the message of the Reconciling
+   * condition.
+   */
   private static String wholeReason(ClusterStatus status) {
     return status
         .condition(ConditionType.RECONCILING)

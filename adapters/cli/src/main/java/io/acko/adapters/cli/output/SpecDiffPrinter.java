@@ -97,12 +97,15 @@ final class SpecDiffPrinter {
     }
   }
 
-  /** A container can mount one volume at several paths. */
+  /**
+   * Returns what identifies a list item. The mount path is preferred to the name, because a
+   * container can mount one volume at several paths.
+   */
   private static Optional<String> key(JsonValue item) {
     return item.asMap().text("mountPath").or(() -> item.asMap().text("name"));
   }
 
-  /** Converts a JSON Pointer into the spec to the notation of field paths. */
+  /** Converts a JSON Pointer that refers to a spec field to a field path with dots. */
   private static String path(String pointer) {
     return "spec"
         + pointer

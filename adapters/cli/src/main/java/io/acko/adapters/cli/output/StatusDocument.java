@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The JSON form of {@code acko status}. Scripts rely on its fields, so only add to them. */
+/**
+ * The JSON form of {@code acko status}. Scripts rely on its fields, so never rename or remove a
+ * field.
+ */
 public final class StatusDocument {
   private StatusDocument() {}
 

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * Prints the status of one cluster for a terminal.
  *
  * <p>The phase and the conditions are printed as stored, because {@link ClusterStatus} drops those
- * that only ACKO or a newer version of this operator defines.
+ * that only the Go operator or a newer version of this operator defines.
  */
 public final class StatusPrinter {
   private static final int MAX_EVENTS = 8;
@@ -98,7 +98,10 @@ public final class StatusPrinter {
     out.flush();
   }
 
-  /** Until the operator writes a status, the API server returns the default of the CRD. */
+  /**
+   * Returns whether the operator has written a status. Until then, the API server returns the CRD's
+   * default, which has only {@code observedGeneration}.
+   */
   private boolean hasStatus() {
     return !stored.without("observedGeneration").isEmpty();
   }
@@ -118,7 +121,7 @@ public final class StatusPrinter {
       entry(out, "phase", hasStatus() ? phase + ": " + ProgressPrinter.reason(status) : phase);
     } else {
       problem(out, headline);
-      // Beside a problem, Completed would read as if that had ended.
+      // Omit the phase Completed. Next to a problem, it would suggest that the problem has ended.
       boolean completed = status.phase().equals(Optional.of(ClusterPhase.COMPLETED));
       entry(
           out,
@@ -175,7 +178,8 @@ public final class StatusPrinter {
   }
 
   /**
-   * Any part of a message may be the cause, so a long one is not shortened but follows the action.
+   * Prints the problem and the recommended action. A long message is printed after the action. It
+   * is not shortened, because any part of it may name the cause.
    */
   private static void problem(TextWriter out, Headline headline) {
     String action = headline.action().orElseThrow();
@@ -189,8 +193,8 @@ public final class StatusPrinter {
   }
 
   /**
-   * The port is the one that the pods have now, which a rejected or unfinished edit has not
-   * changed.
+   * Returns the seed addresses for clients. The port comes from the status of the pods, because the
+   * spec may contain a rejected or unfinished edit.
    */
   private String seed() {
     String service = new ObjectNames(new ClusterKey(namespace(), name())).headlessService().name();
@@ -343,7 +347,10 @@ public final class StatusPrinter {
         event.reason() + ": " + shortened(event.message()));
   }
 
-  /** Replaces the error that opened the breaker, which up to five conditions and an event quote. */
+  /**
+   * Replaces the error that opened the circuit breaker with a short reference. Otherwise up to five
+   * conditions and an event would repeat that error.
+   */
   private String shortened(String message) {
     return status.breaker().state() instanceof BreakerOpenState open && !open.message().isEmpty()
         ? message.replace(open.message(), "(see the problem above)")

@@ -55,7 +55,7 @@ public record ValidationPrinter(List<ValidationResult> all, List<String> skipped
   }
 
   /**
-   * Returns the results as JSON. Scripts rely on its fields, so only add to them.
+   * Returns the results as JSON. Scripts rely on its fields, so never rename or remove a field.
    *
    * @param valid whether the command succeeds
    * @param inputErrors why files or documents could not be validated

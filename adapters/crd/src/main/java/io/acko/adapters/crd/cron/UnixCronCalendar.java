@@ -56,7 +56,10 @@ public final class UnixCronCalendar implements CronCalendar {
     }
   }
 
-  /** Intervals count from 1970, so that the times do not depend on when the operator started. */
+  /**
+   * Returns the next time of an {@code @every} schedule. Intervals count from 1970, so that the
+   * times do not depend on when the operator started.
+   */
   private static Reading<Instant> nextMultiple(String interval, Instant after) {
     long seconds =
         60 * CircuitBreakerOverrides.duration(interval).map(Duration::toMinutes).orElse(0L);
@@ -66,7 +69,10 @@ public final class UnixCronCalendar implements CronCalendar {
             Instant.ofEpochSecond((after.getEpochSecond() / seconds + 1) * seconds));
   }
 
-  /** A step that exceeds its field selects only the first value. */
+  /**
+   * Rewrites an expression for cron-utils. A step that exceeds the range of its field selects only
+   * the first value: for example, the minutes {@code 5/90} become {@code 5}.
+   */
   private static String plain(String expression) {
     String[] fields = MACROS.getOrDefault(expression, expression).replace('?', '*').split("\\s+");
     for (int i = 0; i < Math.min(fields.length, FIRST.length); i++) {

@@ -27,8 +27,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * Generates the CRDs from the model classes during the build.
  *
  * <p>It corrects limitations of the fabric8 generator: printer columns are sorted by path (scripts
- * rely on ACKO's order), list map keys cannot be declared, timestamps lack the {@code date-time}
- * format, and the status cannot have a default.
+ * rely on the Go operator's order), list map keys cannot be declared, timestamps lack the {@code
+ * date-time} format, and the status cannot have a default.
  */
 final class CrdGenerator {
   private static final String OBSERVED_GENERATION = "observedGeneration";
@@ -124,8 +124,9 @@ final class CrdGenerator {
     }
 
     /**
-     * Flux and Helm consider a resource without a status healthy. No resource has generation 0, and
-     * the operator reads a missing status the same way. A template never gets a status.
+     * Gives the status the default {@code observedGeneration: 0}, because Flux and Helm consider a
+     * resource without a status healthy. No resource has generation 0, so the default means "not
+     * reconciled yet". Templates get no default, because their status is never written.
      */
     private static void defaultToUnobserved(JSONSchemaProps status) {
       if (property(status, OBSERVED_GENERATION).isPresent()) {
@@ -133,7 +134,10 @@ final class CrdGenerator {
       }
     }
 
-    /** The generator reads a rule on a record component from both the field and the accessor. */
+    /**
+     * Removes duplicate validation rules. The fabric8 generator reads the rule of a record
+     * component twice: from the field and from the accessor.
+     */
     private static void removeRepeatedRules(JSONSchemaProps field) {
       if (field.getXKubernetesValidations() != null) {
         field.setXKubernetesValidations(

@@ -30,13 +30,19 @@ import tools.jackson.databind.json.JsonMapper;
 public final class BoundedJson {
   private static final int MAX_DEPTH = 64;
 
-  /** Enough for an object whose status has several copies of the largest spec. */
+  /**
+   * The maximum number of JSON values in one object. It is enough for an object whose status has
+   * several copies of the largest spec.
+   */
   private static final int MAX_VALUES = 80_000;
 
-  /** Kept for the fields that follow a large one, such as the UID. */
+  /**
+   * Extra values for scalar fields, such as the UID, so that they are still read after a large
+   * field.
+   */
   private static final int RESERVE = 1_000;
 
-  /** The API server rejects documents beyond 10,000 levels. */
+  /** Allows deeper nesting than the API server, which rejects documents beyond 10,000 levels. */
   private static final JsonMapper JSON =
       new JsonMapper(
           JsonFactory.builder()
@@ -113,7 +119,7 @@ public final class BoundedJson {
       in.nextToken();
       Optional<JsonValue> value = field();
       section.put(name, value);
-      // The managed fields only mirror the others.
+      // Dropping managedFields does not make an object unreadable: they only list the other fields.
       if (value.isEmpty() && !name.equals("managedFields")) {
         section.put(
             SpecLimits.UNREADABLE,

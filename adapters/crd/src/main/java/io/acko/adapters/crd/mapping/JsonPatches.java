@@ -22,8 +22,8 @@ public final class JsonPatches {
   }
 
   /**
-   * Like {@link #diff}, with the old value: in {@code value} of a remove, in {@code fromValue} of a
-   * replace.
+   * Like {@link #diff}, but includes the old values. A remove operation has the old value in {@code
+   * value}, and a replace operation has it in {@code fromValue}.
    */
   public static JsonArray diffWithOldValues(JsonObject before, JsonObject after) {
     return diff(before, after, DiffFlags.ADD_ORIGINAL_VALUE_ON_REPLACE);

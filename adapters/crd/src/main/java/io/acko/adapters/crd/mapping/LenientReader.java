@@ -42,7 +42,10 @@ final class LenientReader {
           Instant.class,
           Instant.EPOCH);
 
-  /** Looking them up costs more than reading the record. */
+  /**
+   * Caches the components of each record class, because looking them up costs more than reading a
+   * record.
+   */
   private static final Map<Class<?>, RecordComponent[]> COMPONENTS = new ConcurrentHashMap<>();
 
   private LenientReader() {}

@@ -8,8 +8,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The effect of changing each field. {@link PodSpecHash} lists the fields that restart pods, and a
- * properties file has the other effects, each row for a field and its children.
+ * The effect of changing each field. {@link PodSpecHash} lists the fields that restart pods. A
+ * properties file lists the other effects. Each of its rows applies to a field and to the children
+ * of that field.
  */
 final class FieldEffects {
   private static final String TABLE = "io.acko.adapters.crd.schema.field-effects";

@@ -38,7 +38,8 @@ public final class SchemaValidator {
   public static List<ValidationFinding> of(
       CustomResourceDefinitions definition, JsonObject object) {
     SchemaValidator check = new SchemaValidator(Schema.of(definition));
-    // The API server ignores the status of an applied object, and ACKO may have written it.
+    // The API server ignores the status of an applied object, and the Go operator may have written
+    // it.
     JsonObject own = object.without("status");
     for (String name : COMMON_FIELDS) {
       own = own.without(name);

@@ -3,7 +3,10 @@ package io.acko.adapters.crd.schema;
 import java.util.Map;
 import java.util.Optional;
 
-/** Names the replacement of a field that was copied from the first API of the vendor's operator. */
+/**
+ * Names the replacement of a field that was copied from the first API of Aerospike's own Kubernetes
+ * operator.
+ */
 final class VendorFields {
   private static final Map<String, String> OF_VOLUME =
       Map.of(

@@ -16,7 +16,7 @@ import org.snakeyaml.engine.v2.schema.JsonSchema;
  * Gives unquoted values the types that kubectl gives them, which are mostly those of YAML 1.1.
  *
  * <p>For kubectl, {@code yes} is a boolean and {@code 0644} is the number 420, while the library
- * reads both as strings. On output, the same rules decide which strings need quotes. They were
+ * reads both as strings. On output, the same rules decide which strings need quotes. The rules were
  * observed with {@code kubectl label --local -o json}.
  */
 final class KubectlScalars extends JsonSchema {
@@ -60,7 +60,10 @@ final class KubectlScalars extends JsonSchema {
     return isDecimal ? Tag.FLOAT : Tag.STR;
   }
 
-  /** Underscores can group the digits of a number, but cannot start one. */
+  /**
+   * Removes the underscores that group digits, as in {@code 1_000}. A text that starts with an
+   * underscore is not a number.
+   */
   private static String digits(String text) {
     return text.startsWith("_") ? text : text.replace("_", "");
   }

@@ -16,7 +16,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
  *     object itself
  */
 public record LineIndex(Map<String, Integer> byPath) {
-  /** Deeper than any valid resource. A recursive alias exceeds it. */
+  /** The maximum nesting depth. No valid resource reaches it, but a recursive alias exceeds it. */
   private static final int MAX_DEPTH = 64;
 
   public LineIndex {

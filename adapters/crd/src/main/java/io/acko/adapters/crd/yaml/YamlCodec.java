@@ -33,13 +33,19 @@ public final class YamlCodec {
    */
   private static final String TAB_PLACEHOLDER = "\uE000";
 
-  /** The CLI prints such characters as escapes, which YAML reads only between double quotes. */
+  /**
+   * Matches invisible characters. A string that contains them gets double quotes: the CLI prints
+   * them as escapes, and YAML reads escapes only between double quotes.
+   */
   private static final Pattern INVISIBLE =
       Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\\n\\t]]");
 
   private static final String TOO_DEEP = "is nested too deeply or contains a recursive alias";
 
-  /** In code points; enough for all clusters of a large installation with their status. */
+  /**
+   * The maximum length of the input, in code points. It is enough for all clusters of a large
+   * installation with their status.
+   */
   private static final int MAX_INPUT_LENGTH = 32 << 20;
 
   private static final List<String> FIRST = List.of("apiVersion", "kind", "metadata");

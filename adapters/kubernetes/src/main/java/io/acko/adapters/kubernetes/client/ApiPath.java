@@ -13,7 +13,10 @@ import java.nio.charset.StandardCharsets;
 
 /** The URL path of a Kubernetes resource or collection. */
 public record ApiPath(String text) {
-  /** No object that the operator uses can have a space in its name. */
+  /**
+   * Replaces an invalid name in a path. No object that the operator uses can have a space in its
+   * name.
+   */
   private static final String NO_SUCH_NAME = "invalid%20name";
 
   public static ApiPath of(ClusterKey key) {
@@ -71,8 +74,10 @@ public record ApiPath(String text) {
   }
 
   /**
-   * Encoding is not enough: the API server decodes a slash before it routes a request, and an empty
-   * name would address the whole collection. No object has such a name, so the request finds none.
+   * Returns an object name as a path segment. An invalid name is replaced with {@link
+   * #NO_SUCH_NAME}, so that the request finds no object. URL encoding is not enough: the API server
+   * decodes a slash before it routes a request, and an empty name would address the whole
+   * collection.
    */
   private static String segment(String name) {
     return RelativePath.isSegment(name) ? encoded(name) : NO_SUCH_NAME;

@@ -15,7 +15,10 @@ import java.util.Optional;
 /** The result of one request to the API server. */
 public sealed interface ApiResponse {
 
-  /** Returns whether the object does not exist. A webhook can also deny a request with code 404. */
+  /**
+   * Returns whether the object does not exist. Code 404 alone does not prove this, because a
+   * webhook can deny a request with the same code.
+   */
   default boolean isNotFound() {
     return this instanceof Rejected rejected
         && RejectionRules.classify(rejected.request(), rejected.answer())

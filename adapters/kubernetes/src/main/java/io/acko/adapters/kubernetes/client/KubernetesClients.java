@@ -42,7 +42,8 @@ public final class KubernetesClients {
         .ifPresent(file -> requireServer(found, file));
     Config config =
         new ConfigBuilder(found)
-            // Autoconfiguration would mix in the credentials of the current context.
+            // If the user has named a context, autoconfiguration would mix in the credentials of
+            // the current context.
             .withAutoConfigure(context.isEmpty() && Boolean.TRUE.equals(found.getAutoConfigure()))
             .withUserAgent("acko/" + version)
             .withConnectionTimeout(millis)
@@ -68,7 +69,10 @@ public final class KubernetesClients {
         "the file in KUBECONFIG or ~/.kube/config");
   }
 
-  /** Drops the parser's exception, because it quotes the line, which may contain a token. */
+  /**
+   * Parses a kubeconfig. The parser's exception is dropped, because it quotes the invalid line,
+   * which may contain a token.
+   */
   private static Config load(Supplier<Config> parser, String source) {
     try {
       return parser.get();
@@ -86,7 +90,10 @@ public final class KubernetesClients {
     return load(() -> Config.fromKubeconfig(context.orElse(null), file.toFile()), file.toString());
   }
 
-  /** The client library would use the current context instead, which may be another cluster. */
+  /**
+   * Throws if the kubeconfig lacks the named context. The client library would use the current
+   * context instead, which may point to another Kubernetes cluster.
+   */
   private static void requireContext(Config found, String name) {
     NamedContext selected = found.getCurrentContext();
     if (selected == null || !name.equals(selected.getName())) {
@@ -97,7 +104,10 @@ public final class KubernetesClients {
     }
   }
 
-  /** Without any configuration, the client library falls back to the in-cluster address. */
+  /**
+   * Throws if no configuration was found. The client library would fall back to the in-cluster
+   * address.
+   */
   private static Config requireConfigured(Config found) {
     if (isFallback(found)) {
       throw new IllegalStateException(
@@ -115,7 +125,10 @@ public final class KubernetesClients {
         .filter(files -> isRead && !files.isBlank());
   }
 
-  /** In a pod, such as a CI runner, the client library would use the pod's own cluster instead. */
+  /**
+   * Throws if the kubeconfig is missing or has no current context. In a pod, such as a CI runner,
+   * the client library would otherwise connect to the Kubernetes cluster of that pod.
+   */
   private static void requireServer(Config found, String kubeconfig) {
     if (found.getCurrentContext() == null) {
       throw new IllegalStateException(

@@ -28,7 +28,10 @@ public final class KubernetesFailureMapper {
     }
   }
 
-  /** Like {@link #write}, for a deletion. An object that is already gone is unchanged. */
+  /**
+   * Like {@link #write}, for a deletion. If the object is already gone, the outcome is {@code
+   * Unchanged}.
+   */
   public StepOutcome delete(Supplier<ApiResponse> request) {
     StepOutcome outcome = write(request);
     return outcome instanceof StepOutcome.Failed(Failure failure)

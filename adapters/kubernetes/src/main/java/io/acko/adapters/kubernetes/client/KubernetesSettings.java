@@ -72,12 +72,15 @@ public record KubernetesSettings(
   public record WebhookObjects(
       String namespace, String secret, String mutating, String validating) {
 
-    /** The name prefix in ACKO's Helm chart. Using it replaces ACKO's webhook configurations. */
+    /**
+     * The name prefix in the Go operator's Helm chart. With the same prefix, our webhook
+     * configurations replace the Go operator's.
+     */
     public static final String NAME = "aerospike-ce-kubernetes-operator";
 
     /**
      * Derives the names from a prefix. The Secret differs from the one that cert-manager fills for
-     * ACKO.
+     * the Go operator.
      */
     public static WebhookObjects of(String namespace, String name) {
       return new WebhookObjects(
@@ -106,7 +109,10 @@ public record KubernetesSettings(
       Duration renewDeadline,
       Duration retryPeriod) {
 
-    /** ACKO uses the same Lease name, so the two operators are never active at the same time. */
+    /**
+     * The Go operator uses the same Lease name, so the two operators are never active at the same
+     * time.
+     */
     public static final String NAME = "ed3f4371.aerospike.com";
 
     public LeaseSettings {

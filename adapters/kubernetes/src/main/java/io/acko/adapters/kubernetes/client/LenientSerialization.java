@@ -19,10 +19,10 @@ import tools.jackson.core.type.TypeReference;
 
 /**
  * Reads the lists and watch events of the informers, so that one unreadable object cannot break
- * them. Such an object stays in the cache, with the cause in its metadata.
+ * them. An unreadable object stays in the cache, and its metadata records why it could not be read.
  */
 public final class LenientSerialization extends KubernetesSerialization {
-  /** Returns why a part of a cached object is missing, if one is. */
+  /** Returns why a part of a cached object could not be read; empty if the object is complete. */
   public static Optional<String> unreadable(HasMetadata object) {
     return Optional.ofNullable(
             object.getMetadata().getAdditionalProperties().get(SpecLimits.UNREADABLE))
@@ -79,7 +79,10 @@ public final class LenientSerialization extends KubernetesSerialization {
         : response;
   }
 
-  /** Also drops the managed fields, which are about half of an object's size. */
+  /**
+   * Marks an object that has an unreadable part. Also drops the managed fields of every object,
+   * which are about half of its size.
+   */
   private static JsonObject marked(JsonObject whole) {
     JsonObject object = UncachedReader.stripped(whole);
     return object.entries().values().stream()
@@ -89,7 +92,11 @@ public final class LenientSerialization extends KubernetesSerialization {
         .orElse(object);
   }
 
-  /** The mark in the spec fails the validation of our own resources. Their status is rewritten. */
+  /**
+   * Records in the metadata why a part is unreadable. The spec gets the same mark, which makes our
+   * own resources fail validation. If the unreadable part is in the status, the spec is not marked,
+   * because the operator rewrites the status.
+   */
   private static JsonObject withCause(JsonObject object, String why) {
     JsonObject mark = JsonObject.of(SpecLimits.UNREADABLE, why);
     JsonObject marked = object.overlaidBy(JsonObject.of("metadata", mark));

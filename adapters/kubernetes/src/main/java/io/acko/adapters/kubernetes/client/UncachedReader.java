@@ -71,7 +71,10 @@ public final class UncachedReader {
     };
   }
 
-  /** Reads a list; an optional kind that is not served or is forbidden is not found. */
+  /**
+   * Reads a list. For an optional kind, the result is {@code NotFound} if the API server does not
+   * serve the kind or forbids the request.
+   */
   public ReadResult<JsonObject> listOfKind(ApiPath path, boolean optional) {
     return switch (get(path)) {
       case Accepted(JsonObject body) -> new ReadResult.Found<>(body);

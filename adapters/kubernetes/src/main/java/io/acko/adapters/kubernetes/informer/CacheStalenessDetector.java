@@ -11,8 +11,9 @@ import java.util.TreeMap;
  * Detects that the informer cache of one kind has stopped receiving updates.
  *
  * <p>An idle watch looks the same as a dead one, and bookmarks are not guaranteed. An idle cache is
- * therefore compared with a list. It is stale if two consecutive lists differ from it in an object
- * whose cached version has not changed.
+ * therefore compared with a list from the API server. One difference can be an event that has not
+ * arrived yet. The cache is stale if the same object still differs in the next list, and its cached
+ * version has not changed.
  */
 final class CacheStalenessDetector {
   /** How long a watch may be idle before the cache is compared with a list. */
@@ -44,7 +45,10 @@ final class CacheStalenessDetector {
         && (compared.equals(Instant.MIN) || !now.isBefore(compared.plus(LIST_INTERVAL)));
   }
 
-  /** Compares the listed resource versions, by object name, with those cached after the list. */
+  /**
+   * Compares the resource versions in a list with the versions that the cache had after that list.
+   * Both maps are keyed by object name.
+   */
   synchronized void compare(
       SortedMap<String, String> listed, SortedMap<String, String> cached, Instant now) {
     compared = now;

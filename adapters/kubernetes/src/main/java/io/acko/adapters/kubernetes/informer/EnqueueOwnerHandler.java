@@ -99,7 +99,10 @@ final class EnqueueOwnerHandler implements ResourceEventHandler<HasMetadata> {
         .orElseGet(() -> byLabel(pod));
   }
 
-  /** A fallback for objects without a known owner. At worst it causes an extra reconcile. */
+  /**
+   * Finds the cluster by the instance label, for an object without a known owner. A wrong match
+   * only causes an extra reconcile.
+   */
   private static Optional<ClusterKey> byLabel(ObjectMeta object) {
     return Optional.ofNullable(object.getLabels())
         .map(labels -> labels.get(ObjectNames.INSTANCE_LABEL))

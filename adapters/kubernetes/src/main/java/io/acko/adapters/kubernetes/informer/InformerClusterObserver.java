@@ -56,7 +56,7 @@ public final class InformerClusterObserver implements ClusterObserver {
   }
 
   private ReadResult<ObservedCluster> observe(ClusterKey key, NamespaceInformers caches) {
-    // Read before the objects, so that they are at least as new as these versions.
+    // Read the versions first, so that the objects read below are at least as new.
     Map<ObjectKind, ResourceVersion> seenUpTo = caches.seenUpTo();
     Optional<String> unreadable = caches.unreadablePartOf(key);
     if (unreadable.isPresent()) {

@@ -63,7 +63,8 @@ public final class InformerClusterWatch implements ClusterWatch {
   }
 
   /**
-   * Evicts deleted objects. A reconcile may convert an object after its delete event was handled.
+   * Removes deleted objects from the conversion cache. Delete events are not enough, because a
+   * reconcile may convert an object after its delete event was handled.
    */
   void sweep() {
     conversions.keepOnly(
@@ -93,7 +94,8 @@ public final class InformerClusterWatch implements ClusterWatch {
     TreeMap<String, Duration> oldest = new TreeMap<>();
     Instant now = time.now();
     for (NamespaceInformers caches : all()) {
-      // One deleted namespace must not make the operator unready for the others.
+      // Skip a forbidden namespace, which may have been deleted. The operator must stay ready for
+      // the other namespaces.
       if (all().size() > 1 && caches.wasForbidden()) {
         continue;
       }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the last error of one informer, and logs each new one in one sentence. */
+/** Keeps the last error of an informer, and logs each new error as a single sentence. */
 final class InformerErrors implements ExceptionHandler {
 
   private static final int FORBIDDEN = 403;

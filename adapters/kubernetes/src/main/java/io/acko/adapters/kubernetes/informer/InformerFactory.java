@@ -25,7 +25,10 @@ import java.util.TreeMap;
  * which may not contain this operator's writes from before a restart.
  */
 final class InformerFactory {
-  /** A page is parsed as a whole, and each object can have a megabyte. */
+  /**
+   * The number of objects in a page of a list. It is small, because a page is parsed at once and
+   * each object can be a megabyte in size.
+   */
   private static final long PAGE = 25;
 
   private static final long NO_RESYNC = 0;
@@ -40,7 +43,7 @@ final class InformerFactory {
 
   /**
    * Returns an informer for all resources of a kind. It uses the generic type, so that one
-   * malformed resource does not break it.
+   * malformed resource does not break the informer.
    */
   SharedIndexInformer<GenericKubernetesResource> all(ObjectKind kind) {
     var all = generic(kind);

@@ -258,8 +258,11 @@ final class NamespaceInformers {
   }
 
   /**
-   * If its first WebSocket fails, fabric8 8.0.0 watches over plain HTTP from then on, and never
-   * reports that watch as open. It reconnects by itself as long as the API server answers.
+   * Treats an informer without an open watch as connected if a list request succeeds.
+   *
+   * <p>If its first WebSocket fails, fabric8 8.0.0 watches over plain HTTP from then on, and never
+   * reports that watch as open. Such a watch reconnects by itself as long as the API server
+   * answers.
    */
   private void checkReachable(ObjectKind kind, SharedIndexInformer<?> informer) {
     if (informer.hasSynced() && !informer.isWatching() && factory.canList(kind)) {
@@ -388,7 +391,10 @@ final class NamespaceInformers {
         .flatMap(informer -> informer.getIndexer().byIndex(UNREADABLE, UNREADABLE).stream());
   }
 
-  /** Describes an object of the cluster that could not be read, and so must not count as absent. */
+  /**
+   * Describes an object of the cluster that could not be read. The caller must not treat such an
+   * object as absent.
+   */
   Optional<String> unreadablePartOf(ClusterKey key) {
     String label = Cache.namespaceKeyFunc(key.namespace(), key.name());
     return unreadable()

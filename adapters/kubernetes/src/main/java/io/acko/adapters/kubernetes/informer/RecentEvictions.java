@@ -10,9 +10,12 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Remembers evicted pods, because one can terminate and be gone between two reconciles. */
+/** Remembers evicted pods, because a pod can terminate and be gone between two reconciles. */
 final class RecentEvictions {
-  /** An entry is needed only until the next status write of its cluster. */
+  /**
+   * The maximum number of remembered pods. A pod is needed only until the next status write of its
+   * cluster.
+   */
   private static final int CAPACITY = 1000;
 
   private final SequencedSet<Uid> pods = new LinkedHashSet<>();

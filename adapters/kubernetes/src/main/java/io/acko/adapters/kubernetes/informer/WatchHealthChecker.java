@@ -40,7 +40,10 @@ final class WatchHealthChecker implements AutoCloseable {
             TimeUnit.MILLISECONDS);
   }
 
-  /** Catches exceptions, which would cancel all later runs. */
+  /**
+   * Runs the checks and catches their exceptions. An uncaught exception would cancel all later
+   * runs.
+   */
   private void runChecks(Runnable discover, Runnable sweep) {
     quietly(sweep);
     quietly(discover);

@@ -14,8 +14,8 @@ public interface LeaderElection extends AutoCloseable {
   void start(Runnable started, Runnable lost);
 
   /**
-   * Returns why this replica cannot take part in the election, such as a missing permission. A
-   * later outage of the API server is no such reason.
+   * Returns why this replica cannot take part in the election, such as a missing permission. An
+   * outage of the API server that begins after a successful start is not reported here.
    */
   Optional<String> notReadyReason();
 

@@ -68,8 +68,9 @@ public final class LeaseElector implements LeaderStatus {
   }
 
   /**
-   * Returns whether to attempt now. Renewals are an idle operator's only writes, so the leader
-   * waits for a third of the renew deadline, which leaves two thirds for retries.
+   * Returns whether an attempt is due. The leader renews the Lease only after a third of the renew
+   * deadline, because renewals are an idle operator's only writes. With a deadline of 10 s, a
+   * renewal is due after 3.3 s, which leaves 6.7 s for retries.
    */
   boolean isDue() {
     return !isYoungerThan(settings.renewDeadline().dividedBy(3));
@@ -121,7 +122,10 @@ public final class LeaseElector implements LeaderStatus {
     };
   }
 
-  /** Handles a rejected renewal: either an earlier response was lost, or the Lease is. */
+  /**
+   * Reads the Lease after a rejected renewal. Either an earlier renewal succeeded but its response
+   * did not arrive, or this replica has lost the Lease.
+   */
   private ElectionState reread(HeldLease held) {
     return switch (store.read()) {
       case Present(Lease lease) when isOlder(lease, held.lease) -> lost(RESTORED);
@@ -175,14 +179,15 @@ public final class LeaseElector implements LeaderStatus {
   }
 
   /**
-   * After a restore of etcd, every watch waits for versions that do not exist yet, and every cache
-   * and remembered version is wrong. Only a new process is free of them.
+   * Returns whether the resource version of the Lease went backwards, as it does after a restore of
+   * etcd. The process must then restart: its watches wait for versions that do not exist yet, and
+   * its caches and remembered versions are wrong.
    */
   private static boolean isOlder(Lease read, Lease known) {
     return !read.version().equals(known.version()) && known.version().isAtLeast(read.version());
   }
 
-  /** A 404 for a create means that the namespace does not exist. */
+  /** Handles the response to creating the Lease. A 404 means that the namespace does not exist. */
   private ElectionState created(Result answer, long sent) {
     return answer instanceof Absent
         ? new ElectionState.Misconfigured(

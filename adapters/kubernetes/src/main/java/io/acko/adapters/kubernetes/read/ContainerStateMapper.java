@@ -55,9 +55,12 @@ final class ContainerStateMapper {
   }
 
   /**
-   * Returns whether the kubelet has stopped reporting. Kubernetes then keeps the last container
-   * statuses and only sets Ready to False, although all containers and readiness gates are ready. A
-   * gate that became true later does not count, because the kubelet may not have seen it yet.
+   * Returns whether the kubelet has stopped reporting. In that case, Kubernetes keeps the last
+   * container statuses and only sets the pod's Ready condition to False. The sign is therefore an
+   * unready pod whose containers and readiness gates are all ready.
+   *
+   * <p>Each gate must have become true before the pod became unready. Otherwise a healthy kubelet
+   * may simply not have seen the gate yet.
    */
   private static boolean isKubeletUnreachable(Pod pod, PodStatus status) {
     Optional<PodCondition> ready = PodMapper.condition(pod, "Ready");
@@ -81,7 +84,9 @@ final class ContainerStateMapper {
         || (unready && complete);
   }
 
-  /** Compares transition times. Returns true if one is missing. */
+  /**
+   * Returns whether the first condition changed before the second; true if either time is missing.
+   */
   private static boolean isEarlier(PodCondition one, PodCondition other) {
     Optional<Instant> first = PodMapper.time(one.getLastTransitionTime());
     Optional<Instant> second = PodMapper.time(other.getLastTransitionTime());

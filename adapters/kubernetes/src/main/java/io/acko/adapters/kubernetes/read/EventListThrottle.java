@@ -11,7 +11,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Limits Event lists to about a tenth of the time, after a burst.
+ * Limits how often the operator lists Events. After an initial burst, the lists may take about a
+ * tenth of the time. For example, lists that take 100 ms are allowed once per second.
  *
  * <p>The API server has no cache or index for Events, so each list scans all Events of a namespace.
  * Without a limit, the cost of creating many clusters would grow with the square of their number.
@@ -25,7 +26,10 @@ final class EventListThrottle {
 
   private final LongSupplier nanoTime;
 
-  /** Returned while lists are skipped, so that a reported cause does not disappear. */
+  /**
+   * The last Events read for each object. They are returned while lists are skipped, so that a
+   * reported cause does not disappear.
+   */
   private final SequencedMap<Uid, List<ObservedEvent>> lastRead = new LinkedHashMap<>();
 
   private long cost;
@@ -49,7 +53,10 @@ final class EventListThrottle {
     return events;
   }
 
-  /** Charges the cost of the previous list in advance, so that concurrent lists count too. */
+  /**
+   * Returns whether a list may start now. The list is counted in advance, with the cost of the
+   * previous list, so that concurrent lists are limited too.
+   */
   private synchronized boolean admit(long now) {
     long used = Math.max(0, usedUntil - now);
     if (used > BURST.toNanos()) {

@@ -71,7 +71,10 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
     return new ObservedResourceVersions(all);
   }
 
-  /** Reads by name any StatefulSet whose label was changed. It still belongs to the cluster. */
+  /**
+   * Lists the cluster's StatefulSets by label. An observed StatefulSet that is missing from the
+   * list is read by name, because it still belongs to the cluster if only its label was changed.
+   */
   private List<JsonObject> statefulSets(ClusterKey key, ObservedResourceVersions seen) {
     ObjectKind kind = ObjectKind.STATEFUL_SET;
     List<JsonObject> sets = new ArrayList<>(list(key, kind));
@@ -107,8 +110,8 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
   }
 
   /**
-   * Selects one cluster only. After an operator upgrade all clusters read at once, and 200
-   * namespace-wide lists took gigabytes.
+   * Returns the path that lists the objects of one cluster only. After an operator upgrade, all
+   * clusters are read at once, and 200 lists of a whole namespace took gigabytes.
    */
   private static ApiPath named(ClusterKey key, ObjectKind kind) {
     String selector = APPLICATION_SELECTOR + "," + ObjectNames.INSTANCE_LABEL + "=" + key.name();

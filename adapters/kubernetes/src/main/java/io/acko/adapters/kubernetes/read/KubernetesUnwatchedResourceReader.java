@@ -41,13 +41,22 @@ import java.util.concurrent.Semaphore;
 public final class KubernetesUnwatchedResourceReader implements UnwatchedResourceReader {
   private static final int NOT_FOUND = 404;
 
-  /** A Node with its images and managed fields is about 100 kB. */
+  /**
+   * The number of Nodes in a page of a list. A Node with its images and managed fields is about 100
+   * kB.
+   */
   private static final String PAGE = "50";
 
-  /** Every reconcile of some clusters needs the node addresses, and they rarely change. */
+  /**
+   * How long the addresses of Kubernetes nodes are cached. Some clusters need them in every
+   * reconcile, and they rarely change.
+   */
   private static final Duration ADDRESS_CACHE_TIME = Duration.ofMinutes(1);
 
-  /** Every reconcile with a starting pod asks for its node. Only Ready is cached. */
+  /**
+   * How long a Ready Kubernetes node is cached; other states are not cached. While a pod starts,
+   * every reconcile needs the state of its node.
+   */
   private static final Duration READY_CACHE_TIME = Duration.ofSeconds(10);
 
   private final RestClient api;
@@ -154,11 +163,14 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
         .map(quotas -> new SchedulingFacts(nodes, matching, pods, missing, quotas));
   }
 
-  /** An operator that is limited to some namespaces may not list the pods of all. */
+  /**
+   * Lists the unfinished pods on a Kubernetes node. If the operator is not allowed to list pods in
+   * all namespaces, only the cluster's namespace is listed.
+   */
   private Reading<List<JsonObject>> podsOn(ClusterKey cluster, String node) {
     String selector = "spec.nodeName=" + node + ",status.phase!=Succeeded,status.phase!=Failed";
-    // The API server's cache has an index by node. Without it, each request reads all pods from
-    // etcd.
+    // Resource version 0 selects the API server's cache, which has an index by node. Otherwise each
+    // request would read all pods from etcd.
     ApiPath everywhere =
         ApiPath.inAllNamespaces(ObjectKind.POD)
             .with("fieldSelector", selector)

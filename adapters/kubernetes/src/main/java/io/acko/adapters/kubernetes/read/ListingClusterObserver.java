@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * retried.
  */
 public final class ListingClusterObserver implements ClusterObserver {
-  /** The reconcile of a cluster does not depend on its schedules. */
+  /** Schedules are left out, because the reconcile of a cluster does not depend on them. */
   private static final List<BackupKind> BACKUP_KINDS =
       List.of(BackupKind.BACKUP, BackupKind.RESTORE);
 
@@ -147,7 +147,10 @@ public final class ListingClusterObserver implements ClusterObserver {
         .toList();
   }
 
-  /** List items omit {@code apiVersion} and {@code kind}. */
+  /**
+   * Returns the items of a list, and adds the {@code apiVersion} and {@code kind} that list items
+   * omit.
+   */
   private static List<JsonObject> items(Map<ObjectKind, JsonObject> lists, ObjectKind kind) {
     return lists.getOrDefault(kind, JsonObject.EMPTY).list("items").maps().stream()
         .map(item -> item.with("apiVersion", JsonValue.of(kind.apiVersion())))

@@ -35,8 +35,9 @@ record NodeAffinityMatcher(List<JsonObject> terms) {
   }
 
   /**
-   * Returns the only node that matches or, if none does, the only host that the terms name. Local
-   * provisioners use different keys for it; one that selects a zone names no host.
+   * Returns the Kubernetes node that the affinity selects, if it selects exactly one. If no
+   * existing node matches, the host name is taken from the terms. Provisioners of local volumes use
+   * different label keys for the host name. A key for a zone does not count.
    */
   Optional<String> onlyNode(List<JsonObject> nodes) {
     SortedSet<String> names = matching(nodes);

@@ -23,7 +23,10 @@ public final class OpenShiftDetector {
     this.reader = reader;
   }
 
-  /** Adds the result to an observation. A guess could produce pods that admission rejects. */
+  /**
+   * Records in an observation whether this is OpenShift. If the detection fails, the observation
+   * becomes unknown, because a guess could produce pods that admission rejects.
+   */
   public ReadResult<ObservedCluster> addTo(ReadResult<ObservedCluster> result) {
     if (!(result instanceof ReadResult.Found(ObservedCluster cluster))) {
       return result;

@@ -143,7 +143,10 @@ public final class PodMapper {
             .anyMatch(volume -> ObjectNames.ADVERTISED_VOLUME.equals(volume.getName()));
   }
 
-  /** Empty unless the pod has a volume init ID annotation. */
+  /**
+   * Returns the state of the volume initialization; empty if the pod has no volume init ID
+   * annotation.
+   */
   private static Optional<ObservedVolumeInit> volumes(Pod pod) {
     Map<String, String> annotations = pod.getMetadata().getAnnotations();
     String mark = text(annotations, ObjectNames.VOLUME_INIT_ID);

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** Finds out why a pod or one of its containers does not run. */
 final class PodProblemMapper {
-  /** Waiting reasons for which the last termination has the cause. */
+  /** When a container waits for one of these reasons, its last termination shows the real cause. */
   private static final Set<String> RESTARTING = Set.of("CrashLoopBackOff", "RunContainerError");
 
   private PodProblemMapper() {}
@@ -68,7 +68,8 @@ final class PodProblemMapper {
         Optional.ofNullable(container.getLastState()).map(ContainerState::getTerminated);
     ContainerStateWaiting waiting = state.getWaiting();
     if (waiting == null) {
-      // A failure lasts through the next attempt, until the container is ready.
+      // After a failed container has restarted, keep reporting the failure until the container is
+      // ready.
       return last.filter(end -> hasFailed(end) && !Boolean.TRUE.equals(container.getReady()))
           .map(end -> terminated(container, end));
     }

@@ -16,11 +16,14 @@ import java.util.function.LongSupplier;
  * Lists all PDBs or Services of a Kubernetes namespace, and keeps their selectors for a short time.
  * The clusters of a namespace share one list, and so do the many reconciles of a rolling restart.
  *
- * <p>Services are not kept. They are read only before a pod is created, and a Service that was
- * missed would route clients to that pod.
+ * <p>Only the PDBs are cached. Services are read only before a pod is created. A cached list could
+ * miss a new Service, which would then route clients to that pod.
  */
 final class PodSelectorLists {
-  /** Shorter than the time between two reconciles of an idle cluster, so each has a new list. */
+  /**
+   * Shorter than the time between two reconciles of an idle cluster, so that each of these
+   * reconciles reads a new list.
+   */
   static final Duration CACHE_TIME = Duration.ofSeconds(30);
 
   private final Function<ApiPath, Reading<List<JsonObject>>> items;

@@ -28,7 +28,7 @@ import java.util.TreeMap;
 /**
  * Stores the certificates in a Secret and the CA bundles in the two webhook configurations.
  *
- * <p>They are polled rather than watched: the objects are few and small, and the RBAC role grants
+ * <p>These objects are polled rather than watched: they are few and small, and the RBAC role grants
  * access only by name.
  */
 public final class KubernetesWebhookCertificateStore implements WebhookCertificateStore {

@@ -51,7 +51,7 @@ public final class WebhookInstaller {
   }
 
   /**
-   * Applies all objects in a YAML text, replacing ACKO's objects of the same name.
+   * Applies all objects in a YAML text, replacing the Go operator's objects of the same name.
    *
    * @return error messages; empty on success
    */

@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Transfers ACKO's managed fields to this operator before its first apply to an object.
+ * Transfers the Go operator's managed fields to this operator before its first apply to an object.
  *
  * <p>Server-side apply removes only fields that the same field manager applied earlier. Fields from
- * ACKO's updates would remain: a sidecar that is no longer in the spec, or an old port that the API
- * server rejects as a duplicate.
+ * the Go operator's updates would remain: a sidecar that is no longer in the spec, or an old port
+ * that the API server rejects as a duplicate.
  */
 final class FieldManagerMigration {
-  /** ACKO's field manager name, which defaults to the name of its binary. */
+  /** The Go operator's field manager name, which defaults to the name of its binary. */
   private static final JsonValue ACKO_MANAGER = JsonValue.of("manager");
 
   private final JsonObject object;

@@ -34,7 +34,7 @@ public final class KubernetesEventRecorder implements EventRecorder {
   private static final Logger LOG = LoggerFactory.getLogger(KubernetesEventRecorder.class);
   private static final String COMPONENT = "aerospikecluster-controller";
 
-  /** The API server's limit. */
+  /** The API server's limit for the message of an Event. */
   private static final int MESSAGE_BYTES = 1024;
 
   private final RestClient api;

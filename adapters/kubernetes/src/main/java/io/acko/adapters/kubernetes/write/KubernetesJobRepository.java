@@ -50,7 +50,10 @@ public final class KubernetesJobRepository implements JobRepository {
                     job.found(), pods, job.found().flatMap(one -> warning(namespace, one, pods))));
   }
 
-  /** Only an Event says that a quota refuses the pod, or that its volume cannot be mounted. */
+  /**
+   * Returns the latest warning Event of a Job in which no container has started. Only an Event
+   * shows that a quota rejects the pod, or that its volume cannot be mounted.
+   */
   private Optional<ObservedEvent> warning(String namespace, JsonObject job, List<JsonObject> pods) {
     if (pods.stream().anyMatch(JobResults::hasStartedContainer)) {
       return Optional.empty();

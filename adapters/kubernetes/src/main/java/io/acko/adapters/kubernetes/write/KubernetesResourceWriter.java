@@ -39,8 +39,8 @@ import java.util.Optional;
  */
 public final class KubernetesResourceWriter implements ResourceWriter {
   /**
-   * No object ever has this resource version. An apply with it creates a missing object and
-   * conflicts with an existing one, instead of adopting it.
+   * No object ever has this resource version. An apply with this version creates the object if it
+   * is missing. If the object exists, the apply gets a conflict and does not adopt the object.
    */
   private static final JsonValue MUST_NOT_EXIST = JsonValue.of("1");
 
@@ -88,8 +88,11 @@ public final class KubernetesResourceWriter implements ResourceWriter {
   }
 
   /**
-   * Conflicts and errors caused by ACKO's managed fields are left for the real write. A webhook
-   * without dry-run support causes a 400 that is not permanent.
+   * Sends an apply as a dry run, and returns the failure if the API server rejects it. A conflict
+   * is ignored. Errors are also ignored while the object has managed fields of the Go operator,
+   * because only the real write transfers those fields.
+   *
+   * <p>A webhook without dry-run support causes a 400, which is not a permanent failure.
    */
   @Override
   public Optional<Failure> dryRun(ClusterResource owner, WriteStep.Apply step) {
@@ -134,7 +137,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
     return migrationError.orElseGet(() -> mapper.outcome(patchExisting(path, body, expected)));
   }
 
-  /** Returns the managed fields patch for an object that ACKO created. */
+  /** Returns the managed fields patch for an object that the Go operator created. */
   private Optional<JsonArray> handover(ApiPath path) {
     return api.get(path) instanceof Accepted(JsonObject existing)
         ? new FieldManagerMigration(existing, fieldManager).patch()
@@ -160,7 +163,11 @@ public final class KubernetesResourceWriter implements ResourceWriter {
         : mapper.outcome(answer);
   }
 
-  /** Classifies a name collision: a conflict for this cluster's own object, else a failure. */
+  /**
+   * Handles a create whose name is already taken. If this cluster owns the existing object, the
+   * outcome is normally a conflict, which is retried. An earlier object that awaits deletion is a
+   * conflict too. Any other object is a failure.
+   */
   private StepOutcome classifyCollision(ClusterResource owner, WriteStep step, Rejected conflict) {
     return switch (api.get(ApiPath.of(owner.key(), step.target()))) {
       case Accepted(JsonObject existing)
@@ -253,7 +260,8 @@ public final class KubernetesResourceWriter implements ResourceWriter {
   }
 
   /**
-   * Patches one pod condition and keeps the kubelet's. The status subresource accepts annotations.
+   * Patches the readiness gate condition of a pod, and keeps the kubelet's conditions. The same
+   * request sets an annotation, which the status subresource allows.
    */
   private StepOutcome setReadinessGate(ClusterResource owner, WriteStep.SetReadinessGate gate) {
     JsonObject condition =
@@ -292,7 +300,10 @@ public final class KubernetesResourceWriter implements ResourceWriter {
         : mapper.outcome(answer);
   }
 
-  /** A pod that is already gone is a conflict, because something else deleted it. */
+  /**
+   * Deletes a pod. If the pod is already gone, the outcome is a conflict, because something else
+   * deleted it.
+   */
   private StepOutcome delete(
       ClusterResource owner, String pod, WritePrecondition seen, DeleteOptionsBuilder options) {
     ApiPath path = ApiPath.pod(owner.key(), pod);
@@ -321,7 +332,10 @@ public final class KubernetesResourceWriter implements ResourceWriter {
     };
   }
 
-  /** An eviction response has no resource version, but the stale-cache check needs one. */
+  /**
+   * Reads the resource version of a pod after its eviction. The check for a stale cache needs this
+   * version, and the eviction response does not contain it.
+   */
   private ResourceVersion versionAfter(ApiPath pod, WritePrecondition seen) {
     return api.get(pod) instanceof Accepted now
         ? now.version().orElse(seen.version())

@@ -12,8 +12,9 @@ import java.util.TreeSet;
 /**
  * Converts a {@link MetadataPatch} to a conditional JSON Patch.
  *
- * <p>Finalizers are replaced as a list, so that patch tests the resource version. An annotation is
- * removed after the status write, so that patch tests only its value.
+ * <p>A patch of the finalizers replaces the whole list, and therefore tests the resource version. A
+ * patch that removes an annotation tests only the UID and the annotation's value, because it
+ * follows the status write, which changes the resource version.
  */
 final class MetadataJsonPatch {
   private static final String FINALIZERS = "/metadata/finalizers";

@@ -61,7 +61,10 @@ public final class HttpTelemetryEndpoint implements TelemetryEndpoint {
     metrics.start();
   }
 
-  /** Concurrent scrapes would take every CPU from the probes and the reconciles. */
+  /**
+   * Serves one scrape at a time. Concurrent scrapes would take every CPU from the probes and the
+   * reconciles.
+   */
   private HttpHandler oneAtATime(HttpHandler handler) {
     return exchange -> {
       try {

@@ -15,8 +15,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * Exports the backup schedules. They are read from the cache at every scrape, so the deadline of a
- * schedule also passes if the operator fails to reconcile it.
+ * Exports metrics about the backup schedules. The schedules are read from the cache at every
+ * scrape, so a missed backup is visible even if the operator fails to reconcile its schedule.
  */
 public final class BackupScheduleGauges {
   private BackupScheduleGauges() {}
@@ -68,13 +68,19 @@ public final class BackupScheduleGauges {
         .filter(one -> clusters.contains(one.cluster()) || lacksCluster(one));
   }
 
-  /** A misspelled {@code clusterName} must raise an alert, because it prevents every backup. */
+  /**
+   * Returns whether the schedule's cluster does not exist. A misspelled {@code clusterName} must
+   * raise an alert, because it prevents every backup.
+   */
   private static boolean lacksCluster(Schedule schedule) {
     return schedule.status().conditions().stream()
         .anyMatch(one -> one.reason().equals(BackupReason.CLUSTER_NOT_FOUND.text()));
   }
 
-  /** An invalid schedule never runs, so its backup is due at once. */
+  /**
+   * Returns when the next backup must be complete. An invalid schedule has no next run, so its
+   * backup counts as due immediately.
+   */
   private static Instant deadline(Schedule schedule, CronCalendar calendar) {
     Instant last = schedule.status().lastSuccessfulTime().orElse(schedule.metadata().created());
     return calendar

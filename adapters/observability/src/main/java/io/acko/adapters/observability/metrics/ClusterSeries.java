@@ -48,7 +48,10 @@ final class ClusterSeries {
     meters.gauge(metric).remove(values(key, labels));
   }
 
-  /** Sets the series of a gauge by their labels, and removes the cluster's others. */
+  /**
+   * Sets the series of a gauge by their labels, and removes the cluster's other series of that
+   * gauge.
+   */
   void setAll(Metric metric, ClusterKey key, Map<List<String>, Double> values) {
     Set<Series> known = byCluster.computeIfAbsent(key, _ -> ConcurrentHashMap.newKeySet());
     for (Series old : List.copyOf(known)) {

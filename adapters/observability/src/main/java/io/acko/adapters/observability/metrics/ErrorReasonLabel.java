@@ -6,7 +6,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectKind;
 
-/** ACKO's values of the {@code reason} label: the part of the reconcile that failed. */
+/** The Go operator's values of the {@code reason} label: the part of the reconcile that failed. */
 enum ErrorReasonLabel {
   SERVICE("Service"),
   CONFIG_MAP("ConfigMap"),

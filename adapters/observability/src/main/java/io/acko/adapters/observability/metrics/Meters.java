@@ -61,7 +61,10 @@ final class Meters {
     };
   }
 
-  /** The library appends {@code _total} to the name of a counter. */
+  /**
+   * Registers a metric without the suffix {@code _total}, which the library appends to counters
+   * itself.
+   */
   private MetricWithFixedMetadata register(
       Metric metric, MetricWithFixedMetadata.Builder<?, ?> builder) {
     return builder

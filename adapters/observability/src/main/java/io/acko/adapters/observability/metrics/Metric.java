@@ -240,7 +240,7 @@ enum Metric {
       "1 if this replica is the leader, otherwise 0",
       "name");
 
-  /** The controller name that dashboards for ACKO select. */
+  /** The controller name that dashboards for the Go operator select. */
   static final String CONTROLLER = "aerospikecluster";
 
   /** The first labels of every per-cluster metric. */

@@ -44,7 +44,10 @@ public final class MetricsListener implements ReconcileListener {
     initializeCounters();
   }
 
-  /** Prometheus sees no increase in a series that first appears with the value 1. */
+  /**
+   * Starts the counters at 0. Prometheus sees no increase in a series that first appears with the
+   * value 1.
+   */
   private void initializeCounters() {
     for (FailureReason reason : FailureReason.values()) {
       failures.initLabelValues(labels(reason));
@@ -124,7 +127,9 @@ public final class MetricsListener implements ReconcileListener {
     }
   }
 
-  /** Records a reconcile under the names of controller-runtime, which ACKO is built on. */
+  /**
+   * Records a reconcile under the names of controller-runtime, which the Go operator is built on.
+   */
   private void recordRuntime(ReconcileSummary summary, ReconcileReport report, double took) {
     boolean failed = summary.failure().isPresent();
     boolean requeued =

@@ -68,7 +68,10 @@ final class StatusGauges {
     showNamespaces(Metric.NAMESPACE_MIGRATING, key, status, NamespaceStatus::migratingPartitions);
   }
 
-  /** Unlike {@code spec.size}, this ignores a rejected edit and is 0 during hibernation. */
+  /**
+   * Returns the desired number of pods from the status. Unlike {@code spec.size}, this ignores a
+   * rejected edit and is 0 during hibernation.
+   */
   private static Optional<Integer> desiredPods(ClusterStatus status) {
     Matcher health = READY_OF_DESIRED.matcher(status.health());
     return health.matches() ? Optional.of(Integer.parseInt(health.group(1))) : Optional.empty();
@@ -133,7 +136,7 @@ final class StatusGauges {
     pausedSince.remove(key);
   }
 
-  /** Returns ACKO's number for a phase, which existing dashboards rely on. */
+  /** Returns the Go operator's number for a phase, which existing dashboards rely on. */
   static int number(ClusterPhase phase) {
     return switch (phase) {
       case IN_PROGRESS -> 1;

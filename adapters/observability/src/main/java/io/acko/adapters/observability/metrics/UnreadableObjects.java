@@ -5,6 +5,6 @@ import java.util.List;
 /** The cached objects of which a part could not be read. Read at every scrape. */
 @FunctionalInterface
 public interface UnreadableObjects {
-  /** Returns the kind, namespace and name of each. */
+  /** Returns the kind, namespace and name of each object. */
   List<List<String>> list();
 }

@@ -4,9 +4,12 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.status.Headline;
 import java.util.Locale;
 
-/** How the page shows the state of a cluster's headline. */
+/** How the page shows the overall state of a cluster, which comes from its {@link Headline}. */
 record Attention(Headline.State state) {
-  /** A healthy status that describes an earlier spec is about to change. */
+  /**
+   * Returns the state to show. A healthy cluster is shown as updating if it is being deleted, or if
+   * its status describes an earlier spec.
+   */
   static Attention of(ClusterResource resource) {
     Headline.State state = Headline.of(resource.status()).state();
     boolean changing =

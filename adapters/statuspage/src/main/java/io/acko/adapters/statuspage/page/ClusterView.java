@@ -88,7 +88,10 @@ final class ClusterView {
     return attention;
   }
 
-  /** The phase of a change. Beside a problem, it would make an outage look like progress. */
+  /**
+   * Returns the phase while the cluster is being updated or deleted, and otherwise an empty string.
+   * Next to a problem, a phase would make an outage look like progress.
+   */
   String phase() {
     if (resource.deleting()) {
       return "deleting";
@@ -98,7 +101,10 @@ final class ClusterView {
         : "";
   }
 
-  /** A breaker without failures says nothing about the database. */
+  /**
+   * The circuit breaker is shown only after a failure. A closed breaker does not mean that the
+   * database is healthy.
+   */
   boolean showsBreaker() {
     return status.breaker().state().failures() > 0;
   }

@@ -130,7 +130,10 @@ public final class SimulatedServer implements AutoCloseable {
     }
   }
 
-  /** The kernel keeps accepting connections until the last accept call has returned. */
+  /**
+   * Waits for the accepting thread to end. The kernel keeps accepting connections until the last
+   * accept call has returned.
+   */
   private void awaitAcceptor() {
     try {
       if (acceptor != null) {

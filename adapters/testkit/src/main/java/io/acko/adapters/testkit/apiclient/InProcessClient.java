@@ -55,8 +55,8 @@ final class InProcessClient
   public CompletableFuture<HttpResponse<AsyncBody>> consumeBytesDirect(
       StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
     Request asked = read(request);
-    // Discovery probes use limit=1 and are repeated only after a long real-time delay.
-    // Nodes have no informer that would repeat their list.
+    // Track only the lists that an informer retries. Discovery requests (limit=1) are repeated only
+    // after a long real-time delay, and Nodes have no informer.
     boolean list =
         !asked.query().getOrDefault("limit", "1").equals("1")
             && !request.uri().getPath().endsWith("/nodes");
@@ -144,7 +144,8 @@ final class InProcessClient
 
     @Override
     public void event(JsonObject event) {
-      // After a 410 the client relists on a real timer, while hours of virtual time could pass.
+      // After a 410, the client lists again on a real timer. Wait for that list, because otherwise
+      // hours of virtual time could pass.
       if (!isClosed() && event.get("type").equals(Optional.of(JsonValue.of("ERROR")))) {
         http.expectRetry(asked);
       }

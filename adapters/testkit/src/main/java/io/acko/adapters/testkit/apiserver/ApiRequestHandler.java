@@ -115,7 +115,10 @@ public final class ApiRequestHandler {
     return answered(own, 201, write(request, Verb.CREATE, key, () -> writes.create(own, request)));
   }
 
-  /** Generated names need only be unique. */
+  /**
+   * Returns the name of a new object. A generated name ends with the store's version, because it
+   * has to be unique but not random.
+   */
   private String name(JsonObject body) {
     return body.text("metadata", "name")
         .orElseGet(() -> body.text("metadata", "generateName").orElse("") + store.version());

@@ -135,7 +135,7 @@ final class ObjectSerializer {
         : pod.with("spec", spec);
   }
 
-  /** A Secret's {@code stringData} is write-only. */
+  /** Moves a Secret's write-only {@code stringData} into {@code data}. */
   private static JsonObject decoded(Resource resource, JsonObject body) {
     JsonObject texts = body.map("stringData");
     if (resource != Resource.SECRETS || texts.isEmpty()) {

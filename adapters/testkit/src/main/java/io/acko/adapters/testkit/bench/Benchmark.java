@@ -14,12 +14,18 @@ public final class Benchmark {
   private static final String NAME = "bench";
   private static final int SIZE = 3;
 
-  /** The median is reported, because the API server is cold on the first start. */
+  /**
+   * How many starts are measured. The median is reported, because the API server is cold on the
+   * first start.
+   */
   private static final int STARTS = 3;
 
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-  /** The disruption state can still be written after the phase is Completed. */
+  /**
+   * The wait before the cost is read. The operator can still write the disruption state after the
+   * phase is Completed.
+   */
   private static final Duration SETTLING = Duration.ofSeconds(10);
 
   private final Path kubeconfig;

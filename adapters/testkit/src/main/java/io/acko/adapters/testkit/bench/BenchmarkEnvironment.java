@@ -39,10 +39,16 @@ public final class BenchmarkEnvironment implements AutoCloseable {
   private static final int PODS_PER_NODE = 100;
   private static final Duration SERVED_WITHIN = Duration.ofSeconds(30);
 
-  /** Otherwise a thousand idle pods would take the CPU from the operator. */
+  /**
+   * How often a ready simulated pod is checked. With a short interval, a thousand idle pods would
+   * take the CPU from the operator.
+   */
   private static final Duration RECHECK = Duration.ofMinutes(1);
 
-  /** The operator never sees single partitions, and 4,096 per server cost time and memory. */
+  /**
+   * The simulated servers have fewer than the real 4,096 partitions, to save time and memory. The
+   * operator never sees individual partitions.
+   */
   private static final MeshSettings SERVERS =
       new MeshSettings(
           MeshSettings.fast().partitions(),
@@ -195,7 +201,10 @@ public final class BenchmarkEnvironment implements AutoCloseable {
     behave(pod, new ServerBehaviour.Normal());
   }
 
-  /** Also sets the hook, because the kubelet applies it at the next change of the pod. */
+  /**
+   * Changes the behaviour of a pod's server. The behaviour is also stored for {@link PodHooks},
+   * because the simulated kubelet applies the hooks again at the next change of the pod.
+   */
   private void behave(String pod, ServerBehaviour behaviour) {
     behaviours.put(pod, behaviour);
     try {

@@ -16,7 +16,10 @@ public final class FleetBenchmark {
   private static final Duration REPORT_TIMEOUT = Duration.ofMinutes(1);
   private static final int SPEC_CHANGES = 5;
 
-  /** A minor status change is written up to 15 s after the phase is Completed. */
+  /**
+   * The wait before the idle cost is measured. A minor status change is written up to 15 s after
+   * the phase is Completed.
+   */
   private static final Duration SETTLING = Duration.ofSeconds(16);
 
   private final Path kubeconfig;

@@ -9,7 +9,7 @@ import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 
 /** Client helpers for AerospikeCluster resources. */
 public final class Clusters {
-  /** Without it, the client sends a discovery request before every call. */
+  /** Without this definition, the client sends a discovery request before every call. */
   private static final ResourceDefinitionContext DEFINITION =
       new ResourceDefinitionContext.Builder()
           .withGroup("acko.io")

@@ -12,7 +12,8 @@ public final class RequiredPrograms {
   private RequiredPrograms() {}
 
   /**
-   * Skips the test if none of the programs is found, or fails it if a control plane is required.
+   * Skips the test if any of the programs is missing. With {@code -Dcontrol-plane.required=true},
+   * the test fails instead.
    */
   public static void need(String otherwise, String... programs) {
     if (!Arrays.stream(programs).allMatch(program -> find(program).isPresent())) {

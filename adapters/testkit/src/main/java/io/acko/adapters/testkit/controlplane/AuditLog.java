@@ -56,7 +56,10 @@ public final class AuditLog {
         .toList();
   }
 
-  /** A reader can see part of a line that the API server is writing, at either end of the text. */
+  /**
+   * Returns the complete lines after a position. The first and the last line can be partial,
+   * because the API server may have been writing them.
+   */
   private Stream<String> completeLinesFrom(long position) {
     String text = position == 0 ? "\n" + content.from(0) : content.from(position - 1);
     return text.substring(0, text.lastIndexOf('\n') + 1).lines().skip(1);

@@ -124,7 +124,10 @@ public final class ChildProcess {
     }
   }
 
-  /** The state follows the command name, which is in parentheses and may itself contain them. */
+  /**
+   * Reads from a {@code /proc} stat file whether a thread is stopped. The state follows the last
+   * closing parenthesis, because the command name before it may contain parentheses.
+   */
   private static boolean isStopped(Path stat) {
     try {
       String text = Files.readString(stat);

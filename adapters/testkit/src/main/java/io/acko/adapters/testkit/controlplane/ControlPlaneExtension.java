@@ -14,8 +14,9 @@ public final class ControlPlaneExtension
   private static final Namespace NAMESPACE = Namespace.create(ControlPlaneExtension.class);
 
   /**
-   * Not in JUnit's root store, which ends with each class if Surefire uses several JVMs. A local
-   * control plane stops in its shutdown hook, and K3s through the reaper of Testcontainers.
+   * The shared control plane. It is not kept in JUnit's root store, which is closed after each
+   * class if Surefire uses several JVMs. A local control plane stops in its shutdown hook, and K3s
+   * through the reaper of Testcontainers.
    */
   private static final SharedControlPlane OF_THIS_JVM = new SharedControlPlane();
 

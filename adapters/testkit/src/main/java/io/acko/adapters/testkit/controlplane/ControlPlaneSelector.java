@@ -49,7 +49,7 @@ final class ControlPlaneSelector {
         : new Outcome.Absent("the kubeconfig " + kubeconfig + " cannot be read");
   }
 
-  /** Maven runs tests in the module directory, but the path is relative to the project root. */
+  /** Resolves a path against the project root, because Maven runs tests in the module directory. */
   private static Path seenFromRoot(Path file) {
     return Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
         .filter(folder -> Files.isDirectory(folder.resolve(".mvn")))

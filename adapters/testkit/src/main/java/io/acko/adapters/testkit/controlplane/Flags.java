@@ -48,8 +48,8 @@ final class Flags {
         "--service-account-key-file=" + files.accountPublicKey(),
         "--service-account-signing-key-file=" + files.accountPrivateKey(),
         "--disable-admission-plugins=ServiceAccount",
-        // Stricter than the default: setting an owner reference needs permission on the owner
-        // (B173).
+        // Stricter than the default: setting an owner reference needs permission on the owner (B173
+        // in known-faults.md).
         "--enable-admission-plugins=OwnerReferencesPermissionEnforcement",
         "--endpoint-reconciler-type=none",
         // Otherwise open watches delay the shutdown by a minute.

@@ -44,7 +44,10 @@ public final class UsedVerbs {
     }
   }
 
-  /** Applying a missing object also needs the create verb. */
+  /**
+   * Returns the RBAC permissions that a request used. Applying a missing object also needs the
+   * create verb.
+   */
   private static Stream<String> texts(AuditEntry entry) {
     String part = entry.subresource().isEmpty() ? "" : "/" + entry.subresource();
     String kind = " " + entry.apiGroup() + "/" + entry.resource() + part;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Marks tests that need a real control plane, and injects the shared {@link ControlPlane} into
- * their parameters. Without one, the tests are skipped, or fail with {@code
+ * their parameters. Without a control plane, the tests are skipped, or fail with {@code
  * -Dcontrol-plane.required=true}.
  *
  * <p>The tests belong to the full tier. A test of another tier uses {@link ControlPlaneExtension}
@@ -26,8 +26,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(ControlPlaneExtension.class)
 public @interface WithControlPlane {
   /**
-   * Whether the class gets a new control plane instead of the shared one. It needs one if it stops
-   * the API server, changes CRDs, installs the operator or depends on all namespaces.
+   * Whether the class gets a new control plane instead of the shared one. A class needs its own
+   * control plane if it stops the API server, changes CRDs, installs the operator or depends on all
+   * namespaces.
    */
   boolean exclusive() default false;
 }

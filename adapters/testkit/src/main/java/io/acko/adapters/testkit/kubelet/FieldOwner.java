@@ -11,7 +11,10 @@ public final class FieldOwner {
 
   private FieldOwner() {}
 
-  /** Forces conflicts, because the kubelet owns these fields. */
+  /**
+   * Returns the options of a forced server-side apply, because the kubelet owns the fields that it
+   * writes.
+   */
   static PatchContext apply() {
     return new PatchContext.Builder()
         .withPatchType(PatchType.SERVER_SIDE_APPLY)

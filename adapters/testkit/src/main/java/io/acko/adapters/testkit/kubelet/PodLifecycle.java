@@ -74,7 +74,10 @@ final class PodLifecycle {
     joined = process == null || joined || !waitsForCluster(pod) || process.membership().hasJoined();
   }
 
-  /** The probes of pods from ACKO or from an older pod template do not wait for the cluster. */
+  /**
+   * Returns whether the readiness probe waits until the server has joined its cluster. Pods from
+   * the Go operator or from an older pod template have no such probe.
+   */
   private static boolean waitsForCluster(Pod pod) {
     return ServerLaunchSettingsFactory.serverContainer(pod)
         .map(Container::getReadinessProbe)

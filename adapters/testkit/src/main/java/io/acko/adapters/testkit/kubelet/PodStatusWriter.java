@@ -21,7 +21,8 @@ final class PodStatusWriter {
   }
 
   void write(Pod seen, PodSnapshot progress) {
-    // Otherwise a lagging watch causes more writes, which increase the lag.
+    // Use the response to the last write if it is newer than the watched pod. Otherwise a lagging
+    // watch causes more writes, which increase the lag.
     Pod pod = response == null || version(seen).isAtLeast(version(response)) ? seen : response;
     PodStatus status = PodStatusFactory.of(pod, progress);
     if (status.equals(written) && stillThere(pod, status)) {
@@ -56,7 +57,10 @@ final class PodStatusWriter {
             .build());
   }
 
-  /** Another client can remove our conditions by replacing the whole list. */
+  /**
+   * Returns whether the pod still has the conditions that this kubelet wrote. Another client can
+   * remove them by replacing the whole list.
+   */
   private static boolean stillThere(Pod pod, PodStatus status) {
     return status.getConditions().stream()
         .allMatch(

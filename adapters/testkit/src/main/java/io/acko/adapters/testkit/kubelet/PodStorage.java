@@ -16,7 +16,10 @@ final class PodStorage {
     this.client = client;
   }
 
-  /** PVCs and hostPath volumes outlive the pod; other volumes do not. */
+  /**
+   * Returns the storage behind each mount of the server. PVCs and hostPath volumes outlive the pod;
+   * other volumes do not.
+   */
   VolumeMounts of(Pod pod, Container server) {
     String passing = pod.getMetadata().getUid();
     TreeMap<String, String> names = new TreeMap<>();

@@ -43,7 +43,7 @@ final class ServerLaunchSettingsFactory {
 
   /**
    * Servers form a mesh if they share the Kubernetes namespace and instance label. A preflight pod
-   * is alone.
+   * gets its own mesh.
    */
   private static String mesh(Pod pod) {
     Map<String, String> labels = pod.getMetadata().getLabels();

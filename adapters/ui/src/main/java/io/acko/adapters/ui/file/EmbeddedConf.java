@@ -29,7 +29,7 @@ public record EmbeddedConf(ParsedResource document, String path, String text) {
 
   /** Returns all configurations in the documents. */
   public static List<EmbeddedConf> in(List<ParsedResource> documents) {
-    // An annotation can hold a copy of an earlier version of the object.
+    // Skip the metadata, because an annotation can hold a copy of an earlier version of the object.
     return documents.stream()
         .flatMap(one -> below(one, "", one.object().without("metadata")))
         .toList();

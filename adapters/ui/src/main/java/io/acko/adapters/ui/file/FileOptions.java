@@ -52,7 +52,8 @@ public final class FileOptions {
   }
 
   /**
-   * Mixing both forms would lose the order, which decides what a plan takes as the current spec.
+   * Returns the file names. Mixing {@code FILE} and {@code -f FILE} is an error, because the order
+   * of the files would be lost. {@code acko plan} uses that order to find the current spec.
    */
   private List<String> given() {
     if (!arguments.isEmpty() && !options.isEmpty()) {

@@ -5,9 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Explains the documents of other ways to run Aerospike, in the same words for every command. */
+/**
+ * Provides the messages for input that belongs to another way of running Aerospike, such as a Helm
+ * chart or Aerospike's own operator (the "vendor's operator"). All commands share these messages.
+ */
 public final class ForeignDocuments {
-  /** The API groups of the vendor's operator: since its version 2, and before. */
+  /** The current API group of the vendor's operator, and its group before version 2. */
   private static final List<String> VENDOR_GROUPS =
       List.of("asdb.aerospike.com/", "aerospike.com/");
 
@@ -35,14 +38,17 @@ public final class ForeignDocuments {
   }
 
   /**
-   * Explains a resource of the vendor's operator, or the values of a chart. A ConfigMap is no
-   * error, because it can be in one file with an AerospikeCluster.
+   * Returns the error for a resource of the vendor's operator, or for the values of a chart. A
+   * ConfigMap is not an error, because it can be in the same file as an AerospikeCluster.
    */
   static Optional<String> error(ParsedResource given) {
     return given.kind().isEmpty() ? advice(List.of(given)) : vendorError(given);
   }
 
-  /** Says what to do with documents among which a command has not found its resource. */
+  /**
+   * Returns advice for the user when the documents do not contain the resource that a command
+   * needs.
+   */
   static Optional<String> advice(List<ParsedResource> given) {
     return Stream.concat(
             given.stream().flatMap(one -> vendorError(one).stream()),

@@ -85,7 +85,10 @@ public record InputCluster(ClusterKey key, ParsedResource resource, OfflineValid
     return ClusterSpec.read(withDefaults(before).map("spec"));
   }
 
-  /** Returns the namespaces in the allow-data-loss annotation, unless an earlier change used it. */
+  /**
+   * Returns the Aerospike namespaces in the allow-data-loss annotation. The list is empty if an
+   * earlier change has already used the annotation.
+   */
   public List<String> allowedLosses(Optional<JsonObject> before) {
     String value = DataLossOverride.valueIn(withDefaults(before));
     boolean used =

@@ -7,7 +7,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds a resource that is meant for this operator, but would be skipped for its API group. */
+/**
+ * Finds a resource that is meant for this operator, but would be skipped because its API group is
+ * misspelled.
+ */
 final class MisspelledGroup {
   private static final String GROUP = "acko.io";
   private static final int MAX_EDITS = 2;
@@ -26,7 +29,8 @@ final class MisspelledGroup {
 
   private static boolean isMisspelled(ParsedResource given) {
     String group = given.apiVersion().split("/", -1)[0];
-    // The vendor's operator has kinds with the same names, which another apiVersion would not fix.
+    // Aerospike's own operator has kinds with the same names. Its resources are not misspelled, and
+    // changing their apiVersion would not make them valid.
     boolean isVendor = group.equals("aerospike.com") || group.equals("asdb.aerospike.com");
     if (given.apiVersion().startsWith(GROUP + "/") || isVendor) {
       return false;
@@ -36,7 +40,11 @@ final class MisspelledGroup {
             .anyMatch(kind -> edits(given.kind(), kind.text()) <= MAX_EDITS);
   }
 
-  /** Two edits also reach real groups such as acme.io, so they count only without new letters. */
+  /**
+   * Returns whether a group looks like a misspelling of acko.io. One edit is always accepted. Two
+   * edits are accepted only if the group uses no other letters, which excludes real groups such as
+   * acme.io.
+   */
   private static boolean resemblesOurGroup(String group) {
     boolean hasOnlyOurLetters = group.chars().allMatch(letter -> GROUP.indexOf(letter) >= 0);
     return edits(group, GROUP) <= (hasOnlyOurLetters ? MAX_EDITS : 1);

@@ -69,7 +69,8 @@ public final class OfflineValidator {
             .orElse(List.of());
     for (ValidationFinding violation :
         SchemaValidator.of(CustomResourceDefinitions.of(kind), given.object())) {
-      // A warning replaces a violation only if the stored object has that violation too.
+      // Skip a schema violation if its field already has an error. If the field has only a warning,
+      // skip the violation only if the stored object has the same violation.
       boolean reported =
           problems.stream()
               .filter(problem -> problem.path().equals(violation.path()))

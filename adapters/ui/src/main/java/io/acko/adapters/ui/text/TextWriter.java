@@ -12,7 +12,10 @@ public final class TextWriter {
   private static final int MIN_WIDTH = 24;
   private static final int LABEL_WIDTH = 9;
 
-  /** A word, or a command from the colon before it to the end of its clause. */
+  /**
+   * Matches text that must stay on one line: a word, or a kubectl or acko command that follows a
+   * colon.
+   */
   private static final Pattern UNBREAKABLE =
       Pattern.compile("(?<=: )(?:kubectl|acko) .*?(?:[;.,](?= )|$)|\\S+");
 

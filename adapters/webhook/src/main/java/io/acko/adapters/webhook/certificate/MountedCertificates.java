@@ -26,7 +26,10 @@ import java.util.SortedMap;
 public final class MountedCertificates implements CertificateSource {
   private static final String AUTHORITY = "ca.crt";
 
-  /** The kubelet refreshes mounted Secrets about once a minute. */
+  /**
+   * How long a previous CA stays trusted. The kubelet refreshes mounted Secrets about once a
+   * minute.
+   */
   private static final Duration OVERLAP = Duration.ofHours(1);
 
   private final Path directory;
@@ -72,7 +75,10 @@ public final class MountedCertificates implements CertificateSource {
     };
   }
 
-  /** An invalid ca.crt is an error. A missing one means that the bundles are managed externally. */
+  /**
+   * Returns an error if {@code ca.crt} is invalid. A missing file is not an error: it means that
+   * the CA bundles are managed externally.
+   */
   private Optional<String> unreadable(String mounted, List<X509Certificate> given) {
     return given.isEmpty() && !mounted.isBlank()
         ? Optional.of(

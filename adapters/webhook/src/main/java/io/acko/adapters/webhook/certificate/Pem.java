@@ -46,7 +46,8 @@ final class Pem {
   }
 
   /**
-   * Parses a certificate chain and its key. Returns empty if one is invalid or they do not match.
+   * Parses a certificate chain and its key. Returns empty if either is invalid or they do not
+   * match.
    */
   static Optional<CertifiedKey> certifiedKey(String chain, String key) {
     List<X509Certificate> certificates = certificates(chain);

@@ -54,7 +54,8 @@ public final class SelfManagedCertificates implements CertificateSource {
 
   private CertificateLoadResult loadAsFollower(
       Optional<Keys> stored, Instant now, Optional<CertifiedKey> served) {
-    // The bundles may change before this replica leads again.
+    // Forget when the next CA was seen, because the bundles may change before this replica leads
+    // again.
     pendingCa = null;
     CertificateSet keys = parse(stored);
     if (keys.serving().isEmpty()) {
@@ -62,7 +63,8 @@ public final class SelfManagedCertificates implements CertificateSource {
     }
     return hasChanged(keys, served)
         ? switch (store.registrations()) {
-          // After a reinstallation, the kept Secret would make this replica ready too early.
+          // After a reinstallation, the old Secret still exists, but the CA bundles are not set
+          // yet. This replica must not become ready before they are set.
           case Reading.Known<List<Registration>>(List<Registration> found)
               when served.isEmpty() && !isTrusted(keys, found) ->
               CertificateLoadResult.failed("the leader has not set the CA bundles yet");
@@ -111,7 +113,10 @@ public final class SelfManagedCertificates implements CertificateSource {
     };
   }
 
-  /** Counts from when the CA was seen in the bundles, because the write may have been delayed. */
+  /**
+   * Returns when the next CA was first seen in all bundles. Its time of issue is not used, because
+   * the write to the bundles may have been delayed.
+   */
   private Optional<Instant> trustedSince(
       CertificateSet keys, List<Registration> found, Instant now) {
     Optional<X509Certificate> next = keys.next().map(CertifiedKey::certificate);

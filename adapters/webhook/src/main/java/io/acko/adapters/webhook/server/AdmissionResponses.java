@@ -22,7 +22,9 @@ public final class AdmissionResponses {
   private static final int BAD_REQUEST = 400;
   private static final int UNPROCESSABLE_ENTITY = 422;
 
-  /** In characters. Further errors are only counted. */
+  /**
+   * The maximum length of a denial message, in characters. Errors that do not fit are only counted.
+   */
   private static final int MAX_MESSAGE_LENGTH = 32 * 1024;
 
   private AdmissionResponses() {}
@@ -67,7 +69,10 @@ public final class AdmissionResponses {
         new AdmissionReviewBuilder().withResponse(response.edit().withUid(uid).build()).build());
   }
 
-  /** Each error is a line of the message and a cause; kubectl prints one line per cause. */
+  /**
+   * Denies an invalid resource. Each error becomes a line of the message and an entry in {@code
+   * details.causes}, because kubectl prints one line per cause.
+   */
   private static AdmissionResponse invalid(ReviewRequest review, List<ValidationFinding> errors) {
     List<ValidationFinding> shown = truncate(errors);
     int more = errors.size() - shown.size();

@@ -58,7 +58,10 @@ final class BodyReader {
     budget.release(blocks(body.bytes().length));
   }
 
-  /** The first block is free, so that large bodies cannot keep the usual ones out. */
+  /**
+   * Returns how many blocks of the memory budget a body uses. The first block is not counted, so
+   * that small requests are still served when large requests have used up the budget.
+   */
   private static int blocks(int length) {
     return (length - 1) / BLOCK;
   }

@@ -18,7 +18,10 @@ import java.util.function.Supplier;
  * and with it the timeout responses.
  */
 final class ReviewExecutor implements AutoCloseable {
-  /** The largest review takes about 40 MB when parsed, and the operator has few cores. */
+  /**
+   * Few reviews run at once, because the largest review takes about 40 MB when parsed, and the
+   * operator has few cores.
+   */
   private static final int MAX_CONCURRENT = 4;
 
   private static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(5);

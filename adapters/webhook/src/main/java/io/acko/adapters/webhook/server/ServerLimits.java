@@ -22,7 +22,10 @@ public final class ServerLimits {
    */
   private static final Duration IDLE = Duration.ofMinutes(2);
 
-  /** More than the ephemeral ports of one client. A silent connection costs no thread or buffer. */
+  /**
+   * The maximum number of connections. It exceeds the number of ephemeral ports of one client. An
+   * idle connection uses no thread or buffer.
+   */
   private static final int CONNECTIONS = 40_000;
 
   private static final int HEADER_BYTES = 16 * 1024;

@@ -4,7 +4,8 @@ import io.acko.domain.admission.rules.ValidatedResourceKind;
 import java.util.Locale;
 
 /**
- * A webhook endpoint. The paths are the same as ACKO's, so its webhook configurations keep working.
+ * A webhook endpoint. The paths are the same as the Go operator's, so its webhook configurations
+ * keep working.
  */
 record WebhookPath(Task task, ValidatedResourceKind kind) {
 

@@ -11,7 +11,9 @@ public interface WebhookServer extends AutoCloseable {
   /** Returns why the server is not ready, or empty if it is. */
   Optional<String> notReadyReason();
 
-  /** Returns whether reviews that never end have taken every thread, which only a restart cures. */
+  /**
+   * Returns whether all threads are occupied by reviews that never end. Only a restart fixes this.
+   */
   default boolean isStuck() {
     return false;
   }

@@ -13,7 +13,10 @@ record BackupLocationSpec(
         @Nullable AzureLocationSpec azure,
     @JsonPropertyDescription("A PVC. Set exactly one store.") @Nullable PvcLocationSpec pvc) {
 
-  /** A CEL rule: the location is the same. The Secret, the region and the endpoint may change. */
+  /**
+   * A CEL rule: an update must not change the location. The Secret, the region and the endpoint may
+   * change.
+   */
   static final String UNCHANGED =
       "has(self.s3) == has(oldSelf.s3) && (!has(self.s3) || (self.s3.bucket == oldSelf.s3.bucket"
           + " && has(self.s3.prefix) == has(oldSelf.s3.prefix)"

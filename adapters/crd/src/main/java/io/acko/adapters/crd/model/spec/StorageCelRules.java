@@ -3,8 +3,8 @@ package io.acko.adapters.crd.model.spec;
 /**
  * CEL validation rules for volumes, evaluated by the API server.
  *
- * <p>Except for the subPath rule, they apply only to {@code spec.storage}. ACKO does not validate a
- * rack's storage, so a rule there could reject a working resource.
+ * <p>Except for the subPath rule, they apply only to {@code spec.storage}. The Go operator does not
+ * validate a rack's storage, so a rule there could reject a working resource.
  */
 final class StorageCelRules {
   static final String LOCAL_CLASSES =

@@ -113,7 +113,8 @@ record CircuitBreakerStatus(
   }
 
   /**
-   * Without a readable time the trial is due at once, so that the breaker cannot stay open forever.
+   * Returns the open state. If the time of the next trial is unreadable, the trial is due at once,
+   * so that the breaker cannot stay open forever.
    */
   private BreakerOpenState toOpen() {
     return new BreakerOpenState(

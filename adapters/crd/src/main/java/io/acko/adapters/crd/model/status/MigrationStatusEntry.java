@@ -22,7 +22,7 @@ record MigrationStatusEntry(
         status.inProgress(), Optional.of(status.remainingPartitions()), status.lastChecked());
   }
 
-  /** A missing count means unknown, not zero. */
+  /** Returns nothing if the partition count is missing, because that means unknown, not zero. */
   Optional<MigrationStatus> toDomain() {
     return remainingPartitions.map(count -> new MigrationStatus(inProgress, count, lastChecked));
   }

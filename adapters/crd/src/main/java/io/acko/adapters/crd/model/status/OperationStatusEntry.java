@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The progress of an on-demand operation. ACKO does not write {@code pods}; an operation that it
- * left unfinished continues with the pods that exist.
+ * The progress of an on-demand operation. The Go operator does not write {@code pods}; an operation
+ * that it left unfinished continues with the pods that exist.
  */
 record OperationStatusEntry(
     @JsonPropertyDescription("ID of the operation.") String id,
@@ -42,7 +42,10 @@ record OperationStatusEntry(
         run.message());
   }
 
-  /** An unknown kind or phase keeps the entry, so that completed pods are not restarted again. */
+  /**
+   * Returns the operation even if its kind or phase is unknown, so that completed pods are not
+   * restarted again.
+   */
   Optional<OperationState> toDomain() {
     return id.isEmpty()
         ? Optional.empty()

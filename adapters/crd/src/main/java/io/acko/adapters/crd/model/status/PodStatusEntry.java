@@ -55,7 +55,7 @@ record PodStatusEntry(
         Optional<Long> migratingPartitions,
     @JsonPropertyDescription("Version that the server reports.") Optional<String> serverVersion) {
 
-  /** One changed parameter, as ACKO reports it. */
+  /** One changed parameter, as the Go operator reports it. */
   record ChangeEntry(
       @JsonPropertyDescription("Path of the parameter.") String path,
       @JsonPropertyDescription("Value before the change.") String oldValue,

@@ -40,7 +40,7 @@ record RefillStatus(
         refill.startTime());
   }
 
-  /** Returns nothing for an unknown phase, so that no pod is authorized. */
+  /** Returns nothing for an unknown phase, so that no pod is authorized for a refill. */
   Optional<Refill> toDomain() {
     return ApiEnum.parse(Refill.Stage.values(), phase)
         .map(
