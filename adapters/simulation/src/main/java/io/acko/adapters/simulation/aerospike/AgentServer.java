@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the migration agent and its hook see of a server. With it, one table of test cases runs both
- * the script and its model.
+ * The view of a server that the migration agent and its preStop hook need. This interface lets the
+ * same test cases run against both the real script and its model.
  */
 public interface AgentServer {
   Setting LIMIT = new Setting(Optional.empty(), MigrationRequest.INCOMING);
   Setting THREADS = new Setting(Optional.empty(), MigrationRequest.THREADS);
 
-  /** A dynamic parameter of a namespace, or else of the service. */
+  /** A dynamic parameter. If the namespace is empty, the parameter is in the service context. */
   record Setting(Optional<String> namespace, String name) {
     /** Returns {@code migrate-sleep} of a namespace. */
     public static Setting sleepOf(String namespace) {

@@ -20,7 +20,7 @@ final class MeshAgentServer implements AgentServer {
     this.server = server;
   }
 
-  /** Runs the steps of an agent when the script would, but skips those with nothing to do. */
+  /** Runs the steps of an agent at the same times as the real script. Skips idle steps. */
   void run(SimulatedMigrationAgent agent) {
     server.onReconfigured(() -> schedule(agent));
   }

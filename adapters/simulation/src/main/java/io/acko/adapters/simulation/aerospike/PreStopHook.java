@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The model of one run of the task {@code leave} of {@link MigrationAgent}. */
+/**
+ * Simulates one run of a pod's preStop hook, which is the task {@code leave} of {@link
+ * MigrationAgent}. The hook requests a hold (a pause of migrations) from the other Aerospike nodes.
+ */
 public final class PreStopHook {
   /** The time between two calls of {@link #poll}. */
   static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -33,7 +36,9 @@ public final class PreStopHook {
     }
   }
 
-  /** Asks the other nodes to hold migrations. Returns true once they do, or the time is up. */
+  /**
+   * Requests a hold from the other nodes. Returns true once they hold migrations, or on timeout.
+   */
   public boolean poll() {
     if (!leaving.isRunning()) {
       return true;

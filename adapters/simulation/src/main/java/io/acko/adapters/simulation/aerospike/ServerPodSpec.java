@@ -81,7 +81,10 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
     return version.find() ? version.group() : ServerStartParameters.MEASURED_BUILD;
   }
 
-  /** Pods from ACKO or from an older pod template have neither the agent nor its preStop hook. */
+  /**
+   * Returns false for a pod from the Go operator or from an older pod template. Such a pod has
+   * neither the migration agent nor its preStop hook.
+   */
   boolean hasMigrationAgent() {
     return server().stream()
         .flatMap(container -> container.list("env").maps().stream())

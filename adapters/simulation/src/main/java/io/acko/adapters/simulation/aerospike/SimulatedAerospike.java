@@ -64,7 +64,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   /** A running server and its info handler. */
   private record Running(ObjectKey pod, Server server, InfoHandler handler) {}
 
-  /** The pod of a server with a migration agent. The server can outlive it. */
+  /** The pod of a server with a migration agent. The server can outlive the pod. */
   private record AgentPod(Server server, StoredObject pod) {}
 
   /** Creates a simulation with few partitions, for speed. */
@@ -125,8 +125,8 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   }
 
   /**
-   * Returns whether a newly started server passes its readiness probe. The probes of pods from ACKO
-   * or from an older pod template do not wait for the cluster.
+   * Returns whether a newly started server passes its readiness probe. The probes of pods from the
+   * Go operator or from an older pod template do not wait for the cluster.
    */
   public boolean passesReadinessProbe(StoredObject pod) {
     boolean waitsForCluster =
@@ -154,7 +154,10 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     return reached >= (isListed ? Math.min(required, members.size() - 1) : required);
   }
 
-  /** A real pod checks this a little later, in the start script of its server container. */
+  /**
+   * Returns whether the pod has no data files although the ConfigMap states that the members have
+   * data. A real pod checks this a little later, in the start script of its server container.
+   */
   private boolean hasLostFiles(StoredObject pod, JsonObject configMap) {
     return configMap.has(StartupFiles.MEMBERS_HAVE_DATA, "true")
         && parseConf(pod)
@@ -295,7 +298,10 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     }
   }
 
-  /** Returns the deadline that a server's agent reads: zero for no hold, empty for no deadline. */
+  /**
+   * Returns how long a server's agent may hold (pause) migrations. Zero forbids holds, and empty
+   * means no deadline.
+   */
   public Optional<Duration> maxHold(Server server) {
     Instant time = Instant.ofEpochMilli(mesh.time().now());
     return agentPods.stream()

@@ -14,11 +14,17 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The model of the task {@code agent} of {@link MigrationAgent}, with the names that the script
- * uses. {@code MigrationAgentTest} runs the same cases on both.
+ * Simulates the task {@code agent} of {@link MigrationAgent}, which holds (pauses) or speeds up the
+ * migrations of one server. The names are the same as in the real script, and {@code
+ * MigrationAgentTest} runs the same cases on the script and on this model.
  *
- * <p>A step of the model cannot be interrupted, so it needs no state {@code restoring}. Its server
- * has no write queue, so that never ends a higher speed.
+ * <p>The model differs from the script in two ways:
+ *
+ * <ul>
+ *   <li>A step cannot be interrupted, so the state {@code restoring} is not needed.
+ *   <li>The simulated server has no write queue, so the model never ends a speed-up because of that
+ *       queue.
+ * </ul>
  */
 public final class SimulatedMigrationAgent {
   private enum State {
@@ -173,7 +179,7 @@ public final class SimulatedMigrationAgent {
     server.set(setting, value);
   }
 
-  /** A value that was changed again meanwhile stays. */
+  /** Restores the original settings, except for any setting that was changed again meanwhile. */
   private void undo() {
     for (Change change : changes) {
       if (server.get(change.setting()) == change.temporary()) {

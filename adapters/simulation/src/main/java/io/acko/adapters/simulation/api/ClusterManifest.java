@@ -73,7 +73,9 @@ final class ClusterManifest {
     return cluster.key();
   }
 
-  /** Returns whether the cluster derives from the stored one, and not from a file. */
+  /**
+   * Returns whether this manifest is an edit of the stored cluster, instead of a file's content.
+   */
   boolean isEdit() {
     return isEdit;
   }

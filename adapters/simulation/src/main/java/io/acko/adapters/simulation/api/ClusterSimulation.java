@@ -55,7 +55,9 @@ final class ClusterSimulation {
     int trafficKeys = 100;
     Duration trafficPause = Duration.ofSeconds(1);
 
-    /** The oracles of a cluster cannot tell its writes from those of backups. */
+    /**
+     * Whether the test has backups. Cluster oracles would mistake their writes for a reconcile's.
+     */
     boolean hasBackups;
 
     final List<Module> modules = new ArrayList<>();

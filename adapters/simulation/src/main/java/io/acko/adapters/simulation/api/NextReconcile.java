@@ -8,8 +8,8 @@ import io.acko.domain.spec.ResourceVersion;
 import java.util.Optional;
 
 /**
- * Keeps the result of the first reconcile that starts from now on, and plans from a version of the
- * cluster resource or a later one.
+ * Captures the result of the next reconcile. A reconcile counts only if it starts from now on, and
+ * plans from a given version of the cluster resource or a later version.
  */
 final class NextReconcile implements OperatorListener {
   private final ResourceVersion version;

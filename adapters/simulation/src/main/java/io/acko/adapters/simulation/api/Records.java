@@ -6,7 +6,7 @@ import io.acko.domain.api.PublicApi;
  * What the simulated clients have written, in all namespaces.
  *
  * @param written the records with an acknowledged write
- * @param lost those of them whose acknowledged value is gone
+ * @param lost the written records whose acknowledged value is gone
  * @param failedWrites the writes that were not acknowledged
  */
 @PublicApi

@@ -72,7 +72,8 @@ import org.jspecify.annotations.Nullable;
  * <p>While time passes, the simulator checks the operator's invariants, for example that it never
  * stops the last replica of a record. A violation, a lost record or a timeout is an {@link
  * AssertionError} that carries the timeline and the seed. {@link SimulationTest} or {@link #run}
- * adds them to the failures of your own assertions, and makes the final checks.
+ * adds the timeline and the seed to the failures of your own assertions, and makes the final
+ * checks.
  *
  * <p>An instance is not thread-safe, but separate instances can run in parallel.
  */
@@ -143,8 +144,8 @@ public class SimulatedCluster {
   }
 
   /**
-   * Sets how long one server needs to send all its partitions, before the start. The default, a few
-   * seconds, is that of an almost empty cluster, whatever the {@link #fill}.
+   * Sets how long one server needs to send all its partitions, before the start. The default is a
+   * few seconds, as in an almost empty cluster. {@link #fill} does not change this time.
    */
   public SimulatedCluster withMigrationTime(Duration time) {
     require(time.isPositive(), "time is " + time + "; it must be positive");
@@ -197,8 +198,8 @@ public class SimulatedCluster {
   }
 
   /**
-   * Writes this many new records to each namespace. Each is stored and checked for loss, so use
-   * thousands at most, and {@link #fill} for volume.
+   * Writes this many new records to each namespace. Each record is stored and checked for loss, so
+   * write a few thousand at most. Use {@link #fill} to simulate a large amount of data.
    */
   public SimulatedCluster writeRecords(int count) {
     require(count >= 0, "count is " + count + "; it must not be negative");
@@ -310,8 +311,8 @@ public class SimulatedCluster {
    * Rejects the operator's writes until {@link #restoreApi}.
    *
    * @param httpStatus 403, 409, 422, 429, 500, 503 or 504
-   * @param kinds such as {@code StatefulSet}. Without any, all writes fail, so that the status does
-   *     not change either.
+   * @param kinds such as {@code StatefulSet}. If no kind is given, all writes fail, so that the
+   *     status does not change either.
    */
   public SimulatedCluster failApiWrites(int httpStatus, String... kinds) {
     List<String> known =

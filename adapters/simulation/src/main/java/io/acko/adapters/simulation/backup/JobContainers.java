@@ -31,9 +31,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The containers of one Job's pod, each recognized by its name. Those of the operator's image call
- * {@link StoreDecisions}, as they really do. The others move records and files, in actions between
- * which time passes.
+ * Simulates the containers of one Job's pod, and recognizes each container by its name. Containers
+ * with the operator's image call {@link StoreDecisions}, as they do in production. The other
+ * containers move records and files in several actions, and time passes between the actions.
  */
 final class JobContainers {
 
@@ -170,7 +170,10 @@ final class JobContainers {
         request.cluster(), request.destination().url(), fetched, engine.now());
   }
 
-  /** Like the real scan, it takes a partition whose replicas are all gone for an empty one. */
+  /**
+   * Scans one part of the keys. If all replicas of a partition are lost, the scan treats the
+   * partition as empty, as a real scan does.
+   */
   private void scan(int part) {
     JobTask.Backup task = (JobTask.Backup) request.task();
     if (!hasDirectory()) {
@@ -242,7 +245,7 @@ final class JobContainers {
     return new JobResult.Restored(counts, List.of());
   }
 
-  /** Fails the Job if another one has deleted the directory since this one started. */
+  /** Fails this Job if another Job has deleted the backup's directory meanwhile. */
   private boolean hasDirectory() {
     if (store.directories().contains(id().text())) {
       return true;
@@ -280,7 +283,7 @@ final class JobContainers {
     return ((JobTask.Restore) request.task()).backup();
   }
 
-  /** An odd item goes to the earlier part. */
+  /** Returns one part of a list. For example, five items are split into three and two. */
   private static <T> List<T> part(List<T> all, int part) {
     return all.subList(
         Math.ceilDiv(all.size() * part, PARTS), Math.ceilDiv(all.size() * (part + 1), PARTS));

@@ -36,7 +36,9 @@ public final class SimulatedBackupStore {
     /** One data file for each namespace, with the values by key. */
     final SortedMap<String, SortedMap<String, String>> records = new TreeMap<>();
 
-    /** Whether a Job has written the manifest and none has deleted it. A fault does not count. */
+    /**
+     * Whether a Job has written the manifest and no Job has deleted it. Faults do not change this.
+     */
     boolean complete;
   }
 
@@ -58,7 +60,7 @@ public final class SimulatedBackupStore {
     return records(new BackupId(id)).getOrDefault(namespace, new TreeMap<>()).keySet();
   }
 
-  /** Makes every access fail with a reason, or none. */
+  /** Makes every access fail with this reason. An empty reason ends the outage. */
   public void setOutage(Optional<FailureReason> reason) {
     outage = reason;
   }

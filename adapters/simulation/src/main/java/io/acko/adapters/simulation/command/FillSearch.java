@@ -4,10 +4,11 @@ import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 
 /**
- * Finds the highest fill that a cluster survives, in percent of its storage.
+ * Finds the highest fill that a cluster survives. The fill is the used percentage of the storage.
  *
- * <p>Each run takes seconds, so the search starts with an estimate and the fill next to it. A right
- * estimate needs only these two runs. The search assumes that less data never does more harm.
+ * <p>Each run takes seconds, so the search first tries an estimate, and then the next higher or
+ * lower fill. If the estimate is right, these two runs are enough. The search assumes that less
+ * data never does more harm.
  */
 final class FillSearch {
   /** The distance between the fills that are tried, in percentage points. */

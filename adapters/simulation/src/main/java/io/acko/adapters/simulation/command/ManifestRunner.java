@@ -45,7 +45,7 @@ final class ManifestRunner {
     this.details = details;
   }
 
-  /** Prints the verdicts, and returns the exit code of the worst. */
+  /** Prints the verdicts, and returns the exit code of the worst verdict. */
   int run(List<ParsedResource> resources, String file) {
     requireValid(resources);
     List<InputCluster> clusters = InputCluster.all(resources, "default", file);

@@ -15,7 +15,10 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Runs one scenario for one cluster at several fills. Every fill that it reports has been run. */
+/**
+ * Runs one scenario for one cluster at several fills. A fill is the used percentage of the storage.
+ * Every reported fill comes from an actual run.
+ */
 final class ScenarioTrials {
   private static final int FULL = 100;
   private static final String FILL_IS_NOT_THE_CAUSE =
@@ -40,7 +43,9 @@ final class ScenarioTrials {
     this.seed = seed;
   }
 
-  /** Returns the run with the highest fill that passes, or the run without a fill if none does. */
+  /**
+   * Returns the run with the highest fill that passes. If no fill passes, returns the run at 0%.
+   */
   Trial atHighestFill() {
     OptionalInt highest = searchBelow(FULL);
     Trial trial = Objects.requireNonNull(trials.get(highest.orElse(0)));
@@ -55,7 +60,10 @@ final class ScenarioTrials {
         .orElse(trial);
   }
 
-  /** Returns the run with the user's fill. If it does not pass, it names a fill that does. */
+  /**
+   * Returns the run with the user's fill. If that run fails, a note names a lower fill that passes,
+   * if one exists.
+   */
   Trial at(int fillPercent) {
     Trial trial = run(fillPercent, _ -> false);
     if (trial.verdict().passed() || fillPercent == 0) {
@@ -75,8 +83,9 @@ final class ScenarioTrials {
   }
 
   /**
-   * To save time, a run ends when writes stop or records are evicted. The run at 0 may be reported,
-   * so it continues.
+   * Returns whether the run with this fill passes. To save time, a run ends as soon as writes stop
+   * or records are evicted. Only the run at 0% continues, because it may be reported even if it
+   * fails.
    */
   private boolean survives(int fillPercent) {
     Predicate<ClusterStatus> hasFailed =

@@ -22,7 +22,7 @@ public enum SimulationProfile {
   REVERTS,
   /** A mistake in any field, which is reverted or corrected. */
   MISTAKES,
-  /** A valid change meets a policy, quota or webhook, which is later lifted. */
+  /** A policy, quota or webhook may block a valid change, and is later removed. */
   POLICIES,
 
   /** Scheduled backups and restores through disasters. */

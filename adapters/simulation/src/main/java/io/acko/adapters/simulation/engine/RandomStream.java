@@ -3,8 +3,9 @@ package io.acko.adapters.simulation.engine;
 import java.time.Duration;
 
 /**
- * A SplitMix64 random number stream. Each actor and fault type has its own, so that removing one
- * during shrinking does not change what the others draw.
+ * A SplitMix64 random number stream. Each actor and fault type has its own stream. When the
+ * shrinker removes an actor or a fault type from a failing run, the other streams therefore still
+ * draw the same numbers.
  */
 public final class RandomStream {
   private static final long GOLDEN = 0x9E3779B97F4A7C15L;

@@ -77,7 +77,10 @@ final class AdmissionChain {
     return restrictions.stream().filter(one -> one.kind().equals(request.kind()));
   }
 
-  /** The plugins ServiceAccount and Priority look these names up while they mutate a new pod. */
+  /**
+   * Rejects a new pod whose service account or priority class does not exist. In Kubernetes, the
+   * admission plugins ServiceAccount and Priority check this while they mutate the pod.
+   */
   private static Optional<Rejected> absentReference(WriteRequest request) {
     if (!request.kind().equals(Kinds.POD) || !request.isCreate()) {
       return Optional.empty();

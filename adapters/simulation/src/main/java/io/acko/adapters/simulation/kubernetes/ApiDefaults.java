@@ -6,7 +6,10 @@ import io.acko.domain.json.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 
-/** API server defaulting. It exposes an operator that compares whole objects. */
+/**
+ * Adds defaults as the API server does. The defaults reveal the bug of an operator that compares
+ * whole stored objects with its desired objects.
+ */
 final class ApiDefaults {
   private static final int LEAST_PORT = 30_000;
   private static final int PORTS = 2_768;

@@ -82,7 +82,7 @@ public final class EvictionApi {
         .orElseGet(() -> Math.max(0, expected(budget) - most));
   }
 
-  /** Returns whether a PDB allows no eviction of a ready pod, however many there are. */
+  /** Returns whether a PDB allows no eviction of a ready pod, however many pods are ready. */
   public static boolean blocksAll(StoredObject budget) {
     return blocksAll(budget.spec());
   }

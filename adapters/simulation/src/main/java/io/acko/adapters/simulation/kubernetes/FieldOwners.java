@@ -71,7 +71,10 @@ public final class FieldOwners {
     return new ApplyResult(dropped, conflicts, new FieldOwners(of, next, null));
   }
 
-  /** Returns the list items without any owned field. They are removed with their defaults. */
+  /**
+   * Returns the list items in which no manager owns a field any more. Such an item is removed
+   * completely, including its defaulted fields.
+   */
   private static SortedSet<String> items(
       SortedSet<String> dropped, Set<String> desired, SortedMap<String, SortedSet<String>> others) {
     TreeSet<String> items = new TreeSet<>();

@@ -19,7 +19,9 @@ public final class Kinds {
 
   public static final String JOB = "Job";
 
-  /** The pod of a Job. It has a kind of its own, because it runs no Aerospike server. */
+  /**
+   * The pod of a Job. The simulator gives it a separate kind, because it runs no Aerospike server.
+   */
   public static final String JOB_POD = "JobPod";
 
   /** The kinds that belong to a cluster, excluding pods. */

@@ -130,7 +130,8 @@ final class Kubelet implements StoreChange.Listener {
         .ifPresent(
             pod -> {
               if (!initContainers.haveOwnConfiguration(pod)) {
-                // The time that the pod waits for the operator's commands has not begun yet.
+                // The timeout for the operator's commands starts only once the pod has its
+                // configuration.
                 engine.after(INIT_POLL_INTERVAL, () -> initialize(pod, engine.now()));
                 return;
               }
@@ -230,7 +231,7 @@ final class Kubelet implements StoreChange.Listener {
     }
   }
 
-  /** Probes one run of the server, which its IP identifies, until the probe first succeeds. */
+  /** Probes the server until the probe first succeeds. The IP identifies one run of the server. */
   private void probe(StoredObject seen, String ip) {
     living(seen)
         .filter(pod -> pod.pod().running() && pod.pod().address().equals(ip))
@@ -312,7 +313,7 @@ final class Kubelet implements StoreChange.Listener {
   }
 
   private void markUnreachable(StoredObject pod) {
-    // A replacement that runs on the same node implies that its kubelet is back.
+    // If a replacement pod runs on the same Kubernetes node, the node's kubelet must be back.
     if (store
         .get(pod.key())
         .filter(now -> !now.uid().equals(pod.uid()) && now.pod().node().equals(pod.pod().node()))

@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * The scheduling capacity of a Kubernetes node.
  *
- * @param pods how many pods its CPU and memory suffice for. A pod with requests of zero fits in
- *     addition, unless this is 0
+ * @param pods how many pods the node has CPU and memory for. A pod that requests no resources fits
+ *     even beyond this limit, unless the limit is 0
  * @param taint the key of its {@code NoSchedule} taint, if any
  */
 public record NodeCapacity(int pods, Optional<String> taint) {

@@ -273,7 +273,10 @@ public final class ObjectStore {
     return list(request.kind()).size() + ofJobs;
   }
 
-  /** Only the storage notices that a name is taken, so every objection of admission comes first. */
+  /**
+   * Stores a new object. As in Kubernetes, a duplicate name is detected only here, so an admission
+   * error takes precedence over AlreadyExists.
+   */
   private WriteResponse add(StoreWriter by, ObjectKey key, JsonObject next, FieldOwners owners) {
     if (get(key).isPresent()) {
       return Rejected.because(409, "AlreadyExists", key + " already exists");

@@ -78,7 +78,9 @@ final class PodFactory {
     return response instanceof WriteResponse.Accepted;
   }
 
-  /** Keeps one Event per pod, and only once its creation has failed. */
+  /**
+   * Creates or updates the single Event of a pod. A pod has an Event only after a failed creation.
+   */
   private void record(StoredObject set, ObjectKey pod, String type, String reason, String result) {
     JsonObject event =
         JsonObject.build()

@@ -25,7 +25,10 @@ final class PodValidation {
     return ofContainers.findFirst().or(() -> toleration("spec", request.spec()));
   }
 
-  /** Stands for all rules that the operator's own validation does not repeat. */
+  /**
+   * Rejects a toleration key with a space. This rule represents all the API server's rules that the
+   * operator's own validation does not check.
+   */
   private static Optional<Rejected> toleration(String path, JsonObject pod) {
     List<String> keys = pod.objects("tolerations").map(one -> one.text("key").orElse("")).toList();
     return keys.stream()

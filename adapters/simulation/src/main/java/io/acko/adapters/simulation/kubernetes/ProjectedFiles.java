@@ -52,14 +52,20 @@ public final class ProjectedFiles implements StoreChange.Listener {
     }
   }
 
-  /** Returns the deadline of a hold that the pod reads: zero for no hold, empty for no deadline. */
+  /**
+   * Returns how long migrations may be held (paused), according to the pod's files. Zero forbids
+   * holds, and empty means no deadline.
+   */
   public Optional<Duration> migrationHold(StoredObject pod, Instant time) {
     return migrationHold(
         valueAt(holdAnnotations.get(pod.uid().text()), time).orElse(Optional.empty()).orElse(""),
         () -> configMapEntry(pod, StartupFiles.MIGRATION_HOLD, time));
   }
 
-  /** Returns the same from the two files, as the script does. Only a number sets a deadline. */
+  /**
+   * Reads the deadline of a hold from the annotation, or else from the ConfigMap entry, as the
+   * migration agent's script does. A value that is not a number means no deadline.
+   */
   public static Optional<Duration> migrationHold(
       String annotation, Supplier<Optional<String>> configMapEntry) {
     String text = annotation.isEmpty() ? configMapEntry.get().orElse("0") : annotation;

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The init container that empties a pod's storage for a refill, as the pod defines it.
+ * The init container that empties a pod's storage for a refill, as the pod defines it. In a refill,
+ * the server starts empty and receives its records from the other Aerospike nodes.
  *
  * @param command the operator's command; empty if there is none
  * @param places its arguments, each {@code NAMESPACE=PATH}

@@ -100,7 +100,7 @@ public record Restriction(Type type, String kind, int quota) {
   Optional<Rejected> rejection(WriteRequest request, int used) {
     Optional<WriteRequest> create = Optional.of(request).filter(WriteRequest::isCreate);
     return switch (type) {
-      // What these add to a pod is refused by validation.
+      // These types only mutate the pod. Validation then refuses the result.
       case LIMIT_RANGE_DEFAULT, FAULTY_INJECTOR, POD_UPDATES_MUTATED -> Optional.empty();
       case LIMIT_RANGE_MAXIMUM -> create.flatMap(Restriction::aboveMaximum);
       case SERVICE_ACCOUNT_MISSING -> create.map(Restriction::serviceAccountNotFound);
@@ -166,7 +166,7 @@ public record Restriction(Type type, String kind, int quota) {
                 request.forbidden("failed quota: team: must specify limits.memory for: " + names));
   }
 
-  /** Returns the names of the containers that match, unless none does. */
+  /** Returns the names of the matching containers, or empty if no container matches. */
   private static Optional<String> containers(WriteRequest request, Predicate<JsonObject> matches) {
     String names =
         Stream.of("initContainers", "containers")
@@ -192,7 +192,7 @@ public record Restriction(Type type, String kind, int quota) {
     return claimSpec.text("resources", "requests", "storage").orElse("0");
   }
 
-  /** Unless a policy names a reason, its denial has the code of an invalid object. */
+  /** Returns 422 Invalid, which Kubernetes uses when the denying policy specifies no reason. */
   private static Rejected deniedByPolicy(WriteRequest request) {
     String why =
         "ValidatingAdmissionPolicy 'freeze' with binding 'freeze' denied request: change freeze";

@@ -151,7 +151,10 @@ public final class SimulatedKubernetes {
     return new KubernetesNodeHealth(node, state, since, /* outOfService= */ false);
   }
 
-  /** Returns the zone of a Kubernetes node. The default nodes take turns in three zones. */
+  /**
+   * Returns the zone of a Kubernetes node. The default nodes are assigned to three zones
+   * round-robin.
+   */
   public static String zoneOf(String node) {
     return ZONES.get(Math.floorMod(node.hashCode() - HOSTS.getFirst().hashCode(), ZONES.size()));
   }

@@ -261,8 +261,9 @@ public final class StoredObject {
   }
 
   /**
-   * Returns whether the exporter crashes, as version 1.16.1 does at a scrape if it is given a label
-   * that it sets itself. Prometheus scrapes every pod but a preflight pod.
+   * Returns whether the exporter crashes. Version 1.16.1 crashes at a scrape if it is configured
+   * with a label that it also sets itself. A preflight pod is scraped only if it has a scrape
+   * container. Prometheus scrapes all other pods.
    */
   public boolean hasCrashingExporter() {
     List<JsonObject> containers = spec().list("containers").maps();

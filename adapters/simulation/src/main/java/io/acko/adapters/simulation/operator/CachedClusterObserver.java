@@ -81,7 +81,10 @@ final class CachedClusterObserver implements ClusterObserver {
         .withHosts(hosts);
   }
 
-  /** Reads without a watch, because its random delays would change the trace of every seed. */
+  /**
+   * Reads without a watch, because the random delays of a watch would change the trace of every
+   * seed.
+   */
   private List<BackupResource> backups() {
     return Stream.of(BackupKind.values())
         .flatMap(

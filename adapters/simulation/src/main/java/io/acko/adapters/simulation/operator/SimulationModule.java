@@ -26,7 +26,7 @@ public final class SimulationModule extends AbstractModule {
   private final KubernetesPorts kubernetes;
   private final ReconcileListener listener;
 
-  /** What a process takes from the wiring, so that it calls the adapters of a user's modules. */
+  /** The objects that a process gets from Guice, so that a user's modules can replace adapters. */
   record Wired(ReconcileCluster reconcile, ReconcileListener listener, TimeSource time) {}
 
   SimulationModule(

@@ -266,8 +266,8 @@ final class StoreResourceWriter implements ResourceWriter {
   }
 
   /**
-   * Annotation removal checks the value instead of the resourceVersion, which the preceding status
-   * write has changed.
+   * Patches the metadata. The removal of an annotation checks the annotation's value instead of the
+   * resourceVersion, because the preceding status write has changed the resourceVersion.
    */
   private WriteResponse amend(ObjectKey key, MetadataPatch patch, WritePrecondition precondition) {
     WriteCondition expected =
@@ -314,7 +314,10 @@ final class StoreResourceWriter implements ResourceWriter {
         : outcome;
   }
 
-  /** An annotation whose value has changed is a new request. */
+  /**
+   * Reports a conflict if an annotation was not removed because its value has changed. The new
+   * value is a new request.
+   */
   private static StepOutcome conflictIfUnchanged(MetadataPatch patch, StepOutcome outcome) {
     return patch instanceof MetadataPatch.RemoveAnnotation
             && outcome instanceof StepOutcome.Unchanged

@@ -31,13 +31,13 @@ final class SuspendedReconcile {
 
   record Ended(ReconcileRunResult result) implements State {}
 
-  /** It threw an error that the operator does not catch. */
+  /** The reconcile threw an error that the operator does not catch. */
   record Failed(Throwable error) implements State {}
 
   /** Starts the reconcile. Call {@link #await} next. */
   SuspendedReconcile(
       ClusterKey key, ReconcilePlanner planner, ReconcileMemory memory, Instant now) {
-    // The thread must not refer to this object, or it would never be cleaned up.
+    // The thread must not refer to this object, or this object would never be cleaned up.
     Exchange shared = new Exchange(now);
     ReconcileRun run = new ReconcileRun(key, planner, memory, shared::request, () -> shared.now);
     Thread thread =
@@ -61,7 +61,10 @@ final class SuspendedReconcile {
     exchange.responses.add(response);
   }
 
-  /** A blocking queue would make a ForkJoinPool, such as JUnit's, start a thread for each wait. */
+  /**
+   * Passes values between the two threads. A blocking queue is not used, because it would make a
+   * ForkJoinPool, such as JUnit's, start a thread for each wait.
+   */
   private static final class Mailbox<T> {
     private final Queue<T> values = new ArrayDeque<>(1);
     private final Semaphore available = new Semaphore(0);

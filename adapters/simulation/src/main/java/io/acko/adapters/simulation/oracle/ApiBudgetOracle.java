@@ -35,19 +35,26 @@ import java.util.TreeMap;
  * Limits the operator's API server load per cluster and hour.
  *
  * <ul>
- *   <li>While the breaker is open, a stable cluster is polled no more often than a completed one.
- *       That limits the reconciles without a trigger (a change in the last minute, a dropped watch,
- *       a clock change or a due trial).
- *   <li>At most 60 writes per pod are allowed, plus as many for each operator crash, user edit or
- *       pod that someone else removes.
- *   <li>After a {@code Retry-After}, later reconciles must not write before the deadline, unless
- *       the user edits the cluster or the clock changes. Status writes, events and removal of the
- *       force-reconcile annotation are exempt. A write that protects the pods waits only for its
- *       own deadline, and the deadline of a monitoring object delays no other object.
+ *   <li>While the breaker is open, at most 90 reconciles may run without a trigger. A trigger is a
+ *       change in the last minute, a dropped watch, a clock change or a due trial.
+ *   <li>At most 60 writes per pod are allowed. Each operator crash, user edit, or pod removal by a
+ *       user or a drain allows another 60 per pod. For example, three pods and one edit allow 360
+ *       writes.
+ *   <li>After a response with {@code Retry-After}, later reconciles must not write before that
+ *       deadline.
  * </ul>
  *
- * <p>{@link PermanentFailureOracle} and {@link IdempotenceOracle} check that an open breaker and a
- * stable cluster cause no writes.
+ * <p>The rule for {@code Retry-After} has these exceptions:
+ *
+ * <ul>
+ *   <li>A user edit, an operator crash or a clock change cancels the deadline.
+ *   <li>Status writes, events and the removal of the force-reconcile annotation never wait.
+ *   <li>A write that protects the pods waits only for a deadline of the same object.
+ *   <li>The deadline of a monitoring object delays no other object.
+ * </ul>
+ *
+ * <p>{@link PermanentFailureOracle} and {@link IdempotenceOracle} check the writes of an open
+ * breaker and of a stable cluster.
  */
 public final class ApiBudgetOracle implements Oracle {
   private static final Duration HOUR = Duration.ofHours(1);
@@ -236,7 +243,7 @@ public final class ApiBudgetOracle implements Oracle {
     return times.size();
   }
 
-  /** A write of the request whose response the operator has yet to receive. */
+  /** An API write that belongs to the operator's current, unanswered request. */
   private record Sent(
       Verb verb, ObjectKey key, WriteResponse response, Instant at, int clockChanges) {}
 

@@ -28,10 +28,15 @@ import java.util.stream.IntStream;
  * Checks that the operator disrupts a pod only while all other Aerospike nodes are available:
  * ready, joined and not migrating.
  *
- * <p>A failure after the operator's last info query is exempt. A node counts only if it was
- * unavailable both then and at the disruption. A pod that the operator saw without a server does
- * not count if the spec no longer has it or {@code maxIgnorablePods} excludes it. A scale-down does
- * not wait for a node that a full cluster refuses, because it makes room for that node.
+ * <p>An unavailable node is not a violation in these cases:
+ *
+ * <ul>
+ *   <li>The node was still available at the operator's last info query.
+ *   <li>The operator saw the node's pod without a server, and the pod is either no longer in the
+ *       spec or covered by {@code maxIgnorablePods}.
+ *   <li>The node cannot join because the cluster has its maximum size, and the disruption is a
+ *       scale-down, which makes room for the node.
+ * </ul>
  */
 public final class AvailabilityOracle implements Oracle {
   private final ObjectStore store;
@@ -224,8 +229,9 @@ public final class AvailabilityOracle implements Oracle {
   }
 
   /**
-   * Returns whether only a sidecar keeps an outdated pod unready. Its server is available, and the
-   * pod must be restarted last if it alone has a new namespace.
+   * Returns whether only a sidecar keeps an outdated pod unready. The server of such a pod is
+   * available. If no other pod has a newly added Aerospike namespace, this pod must be restarted
+   * last.
    */
   static boolean awaitsSidecarFix(ObjectStore store, StoredObject pod) {
 

@@ -19,10 +19,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks that a record which was backed up stays in the store until a person gives it up, that a
- * restore without an ID picks no backup from after a loss or of another cluster, and that a copied
- * restore starts no Job. It knows the records of each backup and what the workload did, and never
- * reads a manifest.
+ * Checks three rules for backups and restores:
+ *
+ * <ul>
+ *   <li>A record that was backed up stays in the backup store until a person accepts its loss.
+ *   <li>A restore without a backup ID never picks a backup that was taken after a data loss, or a
+ *       backup of another cluster.
+ *   <li>A copy of a restore resource starts no Job.
+ * </ul>
+ *
+ * <p>The oracle knows the records of each backup and the actions of the workload. It never reads a
+ * backup's manifest.
  */
 public final class BackupOracle implements Oracle {
   private static final String NAMESPACE = "test";
@@ -41,7 +48,9 @@ public final class BackupOracle implements Oracle {
   private final Set<String> damaged = new TreeSet<>();
   private final Set<String> planted = new TreeSet<>();
 
-  /** The first records, except those that the application or a confirmation has given up. */
+  /**
+   * The initial records, without those that the application deleted or whose loss was confirmed.
+   */
   private final Set<String> original = new TreeSet<>();
 
   /** When the application last deleted each record. */
@@ -76,7 +85,10 @@ public final class BackupOracle implements Oracle {
     return !damaged.contains(id) && !planted.contains(id);
   }
 
-  /** Gives up the records that only earlier backups have. */
+  /**
+   * Records that a person has confirmed a backup, and so accepts the loss of the records that only
+   * earlier backups contain.
+   */
   public void confirmed(String id) {
     if (id.compareTo(confirmed) > 0) {
       confirmed = id;
@@ -90,7 +102,7 @@ public final class BackupOracle implements Oracle {
     original.remove(key);
   }
 
-  /** Records that a backup has lost its manifest, or the meaning of it. */
+  /** Records that a backup's manifest is missing or corrupt. */
   public void damaged(String id) {
     damaged.add(id);
   }
@@ -100,7 +112,7 @@ public final class BackupOracle implements Oracle {
     planted.add(id);
   }
 
-  /** Records that a resource is the copy of one that has run. */
+  /** Records that a resource is the copy of a resource that has already run. */
   public void copied(Uid resource) {
     copies.add(resource.text());
   }
@@ -117,7 +129,10 @@ public final class BackupOracle implements Oracle {
     }
   }
 
-  /** A pod's status changes after each of its actions, so this pod has made any deletion. */
+  /**
+   * Checks the backups that were deleted since the last call. The status of a Job's pod changes
+   * after each of its actions, so the given pod must have deleted them.
+   */
   private void checkStore(StoredObject pod) {
     List<String> complete = store.complete();
     for (String id : complete) {
@@ -148,7 +163,7 @@ public final class BackupOracle implements Oracle {
         stored.stream()
             .filter(other -> other.compareTo(id) > 0 && !start.damaged().contains(other))
             .toList();
-    // Small drops add up, so the backup to compare with is the newest, and not the next.
+    // Small drops in the record count add up, so compare with the newest backup, not the next.
     boolean tolerated =
         newer.stream()
             .anyMatch(other -> other.compareTo(start.newest()) >= 0 && !hasDropped(id, other));
@@ -192,8 +207,14 @@ public final class BackupOracle implements Oracle {
   }
 
   /**
-   * Returns whether a backup was not itself part of a drop, the next one was, and no person has
-   * confirmed a later one or restored one since.
+   * Returns whether this is the last backup before a sharp drop in the record count. All of these
+   * must be true:
+   *
+   * <ul>
+   *   <li>The next backup has far fewer records than this backup.
+   *   <li>This backup does not have far fewer records than any earlier backup.
+   *   <li>No later backup was confirmed, and no restore has completed since this backup started.
+   * </ul>
    */
   private boolean isLastBeforeDrop(String id) {
     String next = backups.higherKey(id);

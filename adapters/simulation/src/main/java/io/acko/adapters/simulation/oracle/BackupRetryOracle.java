@@ -18,9 +18,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks that a backup or restore is called failed only when the documentation allows the retries
- * to stop, and that it starts no Job afterwards. It also checks that a restore makes no trial once
- * one of its pods has run the container that writes records.
+ * Checks the retries of backups and restores:
+ *
+ * <ul>
+ *   <li>A resource is reported as failed only when the documentation allows the retries to stop.
+ *   <li>A failed resource starts no further Job.
+ *   <li>A restore makes no circuit breaker trial once one of its pods has run the container that
+ *       writes records.
+ * </ul>
  */
 public final class BackupRetryOracle implements Oracle {
 

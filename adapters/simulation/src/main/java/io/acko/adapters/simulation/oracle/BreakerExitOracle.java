@@ -22,9 +22,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Checks that a changed input, a force-reconcile or a due trial ends an open breaker in the
- * reconcile that observes it, that an operator upgrade does so within a minute, and that no breaker
- * is open at the end.
+ * Checks that an open circuit breaker stops blocking when it should:
+ *
+ * <ul>
+ *   <li>A changed input, a force-reconcile or a due trial takes effect in the reconcile that
+ *       observes it.
+ *   <li>An operator upgrade takes effect within a minute.
+ *   <li>No breaker is open at the end of the run.
+ * </ul>
  */
 public final class BreakerExitOracle implements Oracle {
   private final SimulationEngine engine;
@@ -32,7 +37,7 @@ public final class BreakerExitOracle implements Oracle {
   private final OracleViolations violations;
   private final ReconcileObservations views;
 
-  /** The breakers that the operator could not write, with the generation that each was for. */
+  /** The breaker states whose status write failed, each with the generation of its spec. */
   private final Map<CircuitBreaker, Long> results =
       new TreeMap<>(Comparator.comparing(CircuitBreaker::toString));
 
@@ -91,7 +96,10 @@ public final class BreakerExitOracle implements Oracle {
             _ -> violations.report(this, "the breaker stayed open despite an exit condition"));
   }
 
-  /** A trial whose status write did not succeed has still taken place. */
+  /**
+   * Returns the resource with the unsaved breaker state that the reconcile used, if any. A trial
+   * counts even if its status write failed.
+   */
   private ClusterResource withUnsavedResult(
       ClusterResource stored, ReconcileDecision decision, ReconcileReport report) {
     ClusterStatus used = decision.observed().resource().status();

@@ -24,10 +24,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Checks that every disruption was recorded in the status first, and that the two observations it
- * is based on are further apart than Aerospike can return stale data. The first may be any
- * observation since which all nodes have reported the recorded cluster key. Skipped if the
- * operator's clock changed in between.
+ * Checks that the operator records every disruption in the status first, and confirms it with a
+ * second observation. Aerospike can return stale data for 2.9 seconds, so the two observations must
+ * be at least that far apart.
+ *
+ * <p>An earlier observation may count as the first if all nodes have reported the recorded cluster
+ * key ever since. The check is skipped if the operator's clock changed between the observations.
  */
 public final class ConfirmationOracle implements Oracle {
   /** How long Aerospike can return stale data, measured on 8.1.2. */
@@ -46,7 +48,7 @@ public final class ConfirmationOracle implements Oracle {
 
   private final Map<ClusterKey, Agreement> agreements = new TreeMap<>();
 
-  /** Since when every response has had the same cluster key from all nodes. */
+  /** The cluster key that all nodes have reported in every response since the given time. */
   private record Agreement(String key, Instant since, int clockChanges) {}
 
   /** Delayed writes are based on a former leader's observations; other oracles check them. */

@@ -33,15 +33,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Checks that the status asks for consent to a loss of data only if going on would lose or endanger
- * records, or if the servers cannot tell. It judges by the servers, their volumes and the JSON of
- * the spec, and shares no code with the operator's checks.
+ * Checks that the status requests consent to a data loss only when necessary: either continuing
+ * would lose or endanger records, or the servers' statistics cannot rule that out. The oracle reads
+ * the servers, their volumes and the JSON of the spec. It shares no code with the operator's
+ * checks.
  */
 public final class ConsentOracle implements Oracle, MeshListener {
   private static final Pattern REQUEST =
       Pattern.compile("to accept the data loss.*?allow-data-loss=([\\w,$-]+)@");
 
-  /** Longer than the status may lag behind the servers, and shorter than their recount. */
+  /**
+   * How long a needless request may stay in the status. This is longer than the status may lag
+   * behind the servers, and shorter than the interval at which the servers count their records.
+   */
   private static final Duration TOLERANCE = Duration.ofSeconds(45);
 
   /** The operator may expect an eviction this close to its threshold, in percentage points. */
@@ -115,7 +119,8 @@ public final class ConsentOracle implements Oracle, MeshListener {
 
   /**
    * Returns how many bytes a server may load in a restart. No statistic tells how many removed
-   * records are still on a disk (server 8.1.2), so it may be all that the disk has ever held.
+   * records are still on a disk (server 8.1.2), so the server may load all that the disk has ever
+   * held.
    */
   private long bytesAfterRestart(Server server, NodeNamespace data, int pods) {
     long present = server.recordBytes() * loadable(data);
@@ -162,8 +167,9 @@ public final class ConsentOracle implements Oracle, MeshListener {
   }
 
   /**
-   * A factor of 1 in the spec can take effect at any time, so drains must be refused before it
-   * does. That is no reason to ask for consent to a restart, because the operator restarts first.
+   * Returns whether the condition refuses drains because the spec has a replication factor of 1.
+   * That factor can take effect at any time, so drains must be refused in advance. A restart needs
+   * no consent for this reason, because the operator restarts the pods before it sets the factor.
    */
   private static boolean refusesDrainsForOneReplica(
       StoredObject cluster, Condition condition, String namespace) {
@@ -243,7 +249,8 @@ public final class ConsentOracle implements Oracle, MeshListener {
         Stream.of("file", "files", "device", "devices")
             .flatMap(key -> Stream.concat(next.text(key).stream(), next.list(key).texts().stream()))
             .toList();
-    // A pod that is recreated for any reason starts with these settings, so all pods can at once.
+    // Any recreated pod starts with the new storage settings, so all pods could lose their records
+    // at once.
     if (!nextFiles.containsAll(files)
         || (!files.isEmpty() && movesPvc(cluster, pod))
         || (!files.isEmpty()
@@ -261,7 +268,10 @@ public final class ConsentOracle implements Oracle, MeshListener {
     return stopsAllCopies && !returnsWithRecords;
   }
 
-  /** Returns whether the spec mounts a PVC of the pod at another path, or another part of it. */
+  /**
+   * Returns whether the spec mounts a PVC of the pod at another path, or mounts another part of the
+   * PVC.
+   */
   private static boolean movesPvc(StoredObject cluster, StoredObject pod) {
     for (JsonObject volume :
         ExpectedState.document(cluster).objects("storage", "volumes").toList()) {
@@ -284,7 +294,10 @@ public final class ConsentOracle implements Oracle, MeshListener {
     return false;
   }
 
-  /** Assumes the fullest case: one pod is away, with the lower of the old and the new limits. */
+  /**
+   * Returns whether the server may evict records in the worst case: one pod is down, and the lower
+   * of the old and the new limits applies.
+   */
   private boolean mayEvict(Server server, NodeNamespace data, JsonObject desired, int pods) {
     String namespace = data.namespace();
     if (server.evictionCutoff(namespace) > 0) {

@@ -21,11 +21,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Compares the reason {@code RecordsMayBeLost} with what the simulated servers really hold, from
- * one stable state in the status to the next.
+ * Compares the reason {@code RecordsMayBeLost} with what the simulated servers really hold. Each
+ * check covers the time between two stable states that the status records.
  *
- * <p>The status must report it if a record of the first state is on no server in the second. It may
- * report it only if as many servers lost their storage as there were replicas.
+ * <p>The status must report the reason if a record existed in the first state and is on no server
+ * in the second state. The status may report the reason only if enough servers lost their storage,
+ * for example two servers with two replicas.
  */
 public final class DataAtRiskOracle implements Oracle {
   private final ObjectStore store;
@@ -98,7 +99,8 @@ public final class DataAtRiskOracle implements Oracle {
       unreported = List.of();
       return;
     }
-    // A cache that regresses can make the operator repeat a true report with a later time.
+    // A cache that returns to an older version can make the operator repeat a true report with a
+    // later time.
     if (claimsLoss(change.after())
         && !after
             .possibleDataLoss()
@@ -110,7 +112,8 @@ public final class DataAtRiskOracle implements Oracle {
     if (before.disruption().lastStable().filter(stable.get()::isSameAs).isEmpty()) {
       startPeriod(stable.get());
     }
-    // A server can stop between the operator's reading and its write, so the report may follow.
+    // A server can stop between the operator's observation and its status write, so the loss may be
+    // reported only in a later status.
     if (reported) {
       unreported = List.of();
     }
@@ -128,7 +131,7 @@ public final class DataAtRiskOracle implements Oracle {
             .filter(one -> stable.pods().containsValue(one.pod().uid()))
             .toList();
     if (members.size() < stable.pods().size() || members.stream().anyMatch(this::hasStopped)) {
-      // The operator's reading is outdated. The servers are compared at its next one.
+      // The operator's observation is outdated. Compare the servers at its next observation.
       return;
     }
     List<String> held =
@@ -138,11 +141,12 @@ public final class DataAtRiskOracle implements Oracle {
             .toList();
     List<String> missing =
         records.stream().filter(key -> read(servers, key) instanceof Read.NotFound).toList();
-    // An accepted loss needs no report either if the servers crashed and their pods stayed.
+    // A loss that the user accepted needs no report, even if only the servers crashed and no pod
+    // was removed.
     if (unreported.isEmpty() && !consent.isInEffect()) {
       unreported = missing;
     }
-    // Only records that are written once, before the faults: a crash may drop a recent write.
+    // Track only the records written once before the faults. A crash may drop a recent write.
     records = held.stream().filter(key -> key.startsWith("rest-")).toList();
   }
 

@@ -30,9 +30,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that each breaker opening emits one event, that a trial which fails transiently emits
- * none, that no event repeats for an unchanged state, and that events per reason and hour are
- * bounded.
+ * Checks that the operator emits no needless events:
+ *
+ * <ul>
+ *   <li>Each opening of the circuit breaker emits one event.
+ *   <li>A trial that fails with a transient error emits no event.
+ *   <li>No event repeats while the state is unchanged.
+ *   <li>The number of events per reason and hour is limited.
+ * </ul>
  */
 public final class EventDedupOracle implements Oracle {
   private static final String TRANSIENT_OPENING = "CircuitBreakerActive";
@@ -45,7 +50,7 @@ public final class EventDedupOracle implements Oracle {
   private final Map<String, Integer> emitted = new TreeMap<>();
   private final Map<String, Integer> openings = new TreeMap<>();
 
-  /** The openings including those of trials whose status write did not succeed. */
+  /** How often each breaker has opened, including after trials whose status write failed. */
   private final Map<String, Integer> unsavedOpenings = new TreeMap<>();
 
   private final Map<String, Opening> lastOpening = new TreeMap<>();
@@ -60,7 +65,7 @@ public final class EventDedupOracle implements Oracle {
   /** Each change of a pod's readiness justifies one more event. */
   private int readinessChanges;
 
-  /** So does each retry that the user forces, because it can open the breaker again. */
+  /** Each forced retry justifies one more event, because the retry can open the breaker again. */
   private int forcedRetries;
 
   public EventDedupOracle(SimulationEngine engine, OracleViolations violations) {
@@ -101,7 +106,7 @@ public final class EventDedupOracle implements Oracle {
       recent.clear();
       state++;
     }
-    // So is a new opening of the breaker.
+    // A new opening of the breaker is also a state change.
     if (response instanceof IoResponse.Observed(ReadResult.Found(var view))
         && view.resource().status().breaker().openCount() != openingsSeen) {
       openingsSeen = view.resource().status().breaker().openCount();
@@ -117,8 +122,9 @@ public final class EventDedupOracle implements Oracle {
   }
 
   /**
-   * Events are best effort, so the operator may repeat one while its cached status may be outdated:
-   * after a status write did not succeed, after an uncached read failed, or when a cache regressed.
+   * Returns whether the operator's cached status may be outdated. This happens after a failed
+   * status write, after a failed uncached read, or when a cache returns to an older version. Events
+   * are best effort, so the operator may then repeat an event.
    */
   private boolean mayHaveOutdatedStatus(ClusterKey key, IoRequest call, IoResponse response) {
     if (response instanceof IoResponse.Observed(ReadResult.Found(var view))) {
@@ -188,7 +194,7 @@ public final class EventDedupOracle implements Oracle {
                 + " recorded in the status");
       }
     }
-    // Each rack has a ConfigMap, and each pod that is added or removed changes all of them.
+    // Each rack has a ConfigMap, and each pod that is added or removed changes all ConfigMaps.
     String subject = reason.equals("ConfigMapUpdated") ? message : "";
     Deque<Instant> times = recent.computeIfAbsent(uid + reason + subject, _ -> new ArrayDeque<>());
     times.addLast(engine.now());

@@ -6,7 +6,8 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import java.util.List;
 
 /**
- * Checks that no eviction that the PDB allows removes the last replica of a record, in any mode.
+ * Checks that a pod eviction which the PDB allows never removes the last replica of a record. This
+ * applies in every reconcile mode.
  */
 public final class EvictionOracle implements Oracle {
   private final LastReplicaOracle replicas;

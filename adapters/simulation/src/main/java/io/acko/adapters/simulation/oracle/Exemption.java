@@ -3,8 +3,9 @@ package io.acko.adapters.simulation.oracle;
 import java.util.Optional;
 
 /**
- * A departure from a guarantee that the user has asked for, or that no operator could prevent on
- * Community Edition. Oracles choose it from the simulated world, and each run counts its uses.
+ * An accepted reason why a guarantee was not met. Either the user requested the outcome, or no
+ * operator could prevent it on Community Edition. Oracles choose the exemption from the true state
+ * of the simulation, and each run counts how often each exemption was used.
  */
 public enum Exemption {
   /** The user deleted the cluster or a StatefulSet. */
@@ -13,22 +14,27 @@ public enum Exemption {
   /** The user allowed the data loss, or asked to reuse a stale PVC. */
   USER_CONSENT,
 
-  /** A drain evicted the only node, because it could never finish otherwise. */
+  /** A drain evicted the only node, because the drain could never finish otherwise. */
   ONLY_NODE_EVICTED,
 
-  /** A failure took the last replica, which Community Edition does not flush before it answers. */
+  /**
+   * A failure destroyed the last replica. Community Edition acknowledges a write before it flushes
+   * the write to disk.
+   */
   ALL_REPLICAS_FAILED("DataAtRisk"),
 
-  /** A network fault left a node to accept writes alone, and a node stopped before they merged. */
+  /** An isolated node accepted writes, and a node stopped before the cluster had merged them. */
   ISOLATED_NODE_STOPPED("DataAtRisk"),
 
-  /** The records of a failed node took the others past their eviction threshold. */
+  /** The other nodes copied the records of a failed node, and exceeded their eviction threshold. */
   EVICTED_AFTER_FAILURE("DataAtRisk"),
 
   /** One of the three failures above ended before the operator could see it and write a status. */
   FAILURE_NOT_OBSERVED,
 
-  /** Another node failed too shortly before a restart or an eviction for anyone to stop it. */
+  /**
+   * Another node failed so shortly before a restart or pod eviction that it was too late to cancel.
+   */
   FAILURE_AFTER_LAST_CHECK,
 
   /** An update destroyed a stored record in a cluster that by design has no minimum size. */
@@ -52,7 +58,9 @@ public enum Exemption {
   /** A server loaded deleted records after a crash, an eviction or a restart without refill. */
   COLD_START,
 
-  /** A server loaded deleted records, because emptying it could have lost others. */
+  /**
+   * A server loaded deleted records, because emptying its storage could have lost other records.
+   */
   REFILL_ABANDONED("RefillAbandoned"),
 
   /** A removed pod returned with its PVC, because its records had no other replica. */
@@ -60,7 +68,10 @@ public enum Exemption {
 
   private final String notice;
 
-  /** The user has acted, or is told beforehand by the table in {@code guarantees.md}. */
+  /**
+   * Creates an exemption that the operator need not report. Either the user caused it, or the table
+   * in {@code guarantees.md} documents it.
+   */
   Exemption() {
     this("");
   }

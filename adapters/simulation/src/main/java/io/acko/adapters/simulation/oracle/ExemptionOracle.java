@@ -44,7 +44,7 @@ public final class ExemptionOracle implements Oracle {
     use(exemption, engine.now());
   }
 
-  /** Counts an exemption, whose notice must not be older than its cause. */
+  /** Counts an exemption. A report by the operator counts only from the time {@code cause} on. */
   void use(Exemption exemption, Instant cause) {
     counts.merge(exemption, 1, Integer::sum);
     causes.put(exemption, cause);

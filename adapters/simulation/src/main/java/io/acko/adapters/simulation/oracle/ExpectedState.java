@@ -39,7 +39,10 @@ final class ExpectedState {
   private static final List<ObjectKind> NETWORK =
       List.of(ObjectKind.SERVICE, ObjectKind.NETWORK_POLICY, ObjectKind.CILIUM_NETWORK_POLICY);
 
-  /** Of the fields that this class reads, those whose edits wait for a resume. */
+  /**
+   * The spec fields whose edits take effect only after a hibernated cluster resumes. Only fields
+   * that this class reads are listed.
+   */
   private static final List<String> HELD =
       List.of("size", "rackConfig", "aerospikeConfig", "monitoring", "podService");
 
@@ -71,7 +74,10 @@ final class ExpectedState {
     return EffectiveSpec.of(cluster.spec(), template, names(cluster));
   }
 
-  /** A hibernated cluster keeps what its pods ran, apart from their metadata and the registry. */
+  /**
+   * Returns the spec that is in effect. A hibernated cluster keeps the settings that its pods last
+   * ran with, except for the pod metadata and the image registry.
+   */
   private static ClusterSpec inEffect(StoredObject cluster) {
     ClusterSpec requested = spec(cluster);
     ClusterStatus status = cluster.clusterStatus();
@@ -209,7 +215,7 @@ final class ExpectedState {
         .filter(budget -> budget.owner().equals(Optional.of(cluster.uid())))
         .flatMap(budget -> maxUnavailable(budget, desired))
         .filter(most -> !most.asText().equals(desired.asText()))
-        // A lower value is correct if that many pods could hold all replicas.
+        // A lower value is correct if the desired number of evictions could remove all replicas.
         .filter(most -> most.asInteger().filter(n -> n > 0 && n < spec.unavailablePods()).isEmpty())
         .filter(
             most ->
@@ -234,7 +240,8 @@ final class ExpectedState {
   }
 
   /**
-   * Converts {@code minAvailable}. Returns the desired value if it means the same number of pods.
+   * Returns the PDB's limit as {@code maxUnavailable}. If the PDB has a {@code minAvailable} that
+   * is equivalent to {@code desired}, returns {@code desired}.
    */
   private Optional<JsonValue> maxUnavailable(StoredObject budget, JsonValue desired) {
     if (EvictionApi.blocksAll(budget)) {

@@ -32,10 +32,13 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Checks that a machine or zone whose loss the status calls harmless has the last replica of no
- * acknowledged record. It also checks the number of complete copies and the pods that must not be
- * stopped. A status is judged only if no server has changed since shortly before its reconcile. Its
- * count cannot include a record that is only on a new pod whose start the cache does not show yet.
+ * Checks the fault tolerance that the status reports. If the status reports that a machine or zone
+ * may be lost, that machine or zone must not have the last replica of any acknowledged record. The
+ * oracle also checks the number of complete copies, and the pods that must not be stopped.
+ *
+ * <p>A status is checked only if no server has changed since shortly before the reconcile that
+ * wrote it. The operator's cache may not show yet that a new pod has started. The reported number
+ * of copies then cannot account for a record that is only on that pod.
  */
 public final class FaultToleranceOracle implements Oracle, MeshListener {
   /** How long the other servers can take to notice a change (server 8.1.2: up to 2.9 s). */
@@ -200,8 +203,9 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
   }
 
   /**
-   * After a write by a fast clock, later ones keep its time. Two sides of a partition can then give
-   * different values the same time and generation, and no migration makes them equal.
+   * Returns whether a record has different versions with the same time and generation. After a
+   * write on a server with a fast clock, later writes keep that last-update time. The two sides of
+   * a network partition can then create such versions, and no migration makes them equal.
    */
   private boolean isTied(String key) {
     List<StoredRecord> versions =

@@ -16,10 +16,16 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Checks that a change for which the servers have room finishes without a person, and that another
- * one finishes once its advice is followed. It judges by the true placement and number of the
- * records, and shares no code with the operator's forecast. Migrations may be held only if room is
- * tight and the spec allows it.
+ * Checks the operator's decisions about capacity:
+ *
+ * <ul>
+ *   <li>If the servers have room for a change, the change finishes without help from the user.
+ *   <li>Any other change finishes once the user follows the advice in the status.
+ *   <li>Migrations are held (paused) only if there is little room and the spec allows holds.
+ * </ul>
+ *
+ * <p>The oracle uses the true placement and number of the records, and shares no code with the
+ * operator's forecast.
  */
 public final class FittingChangeOracle implements Oracle, MeshListener {
   /** The reasons with which a change waits for room. */
@@ -67,10 +73,10 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
     this.violations = violations;
   }
 
-  /** Notes the sizing of the spec, and allows the warnings that it gives cause for. */
+  /** Records the sizing of the spec, and allows the warnings that this sizing justifies. */
   public void applied(Sizing sizing) {
     applied = Optional.of(sizing);
-    // Until the servers have counted their records, any of them may have a TTL.
+    // Until the servers have counted their records, any record may have a TTL.
     tightDuringChange |= isTight(sizing, /* evicts= */ true);
     if (isTight(sizing, mesh.bulk().hasTtls())) {
       WARNINGS.forEach(reason -> alarms.expect(reason.text()));
@@ -174,8 +180,9 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
   }
 
   /**
-   * A server that stays above an eviction threshold no longer counts its records without a TTL
-   * (8.1.2). Unless it has a histogram of them, it cannot be known that a change evicts none.
+   * Returns whether the fullest server has reached an eviction threshold. Such a server stops
+   * counting its records without a TTL (8.1.2). Only a TTL histogram can then prove that a change
+   * evicts no records.
    */
   private boolean stopsCounting(List<NodeId> nodes, Sizing sizing) {
     double records = fullest(nodes, sizing) * mesh.bulk().live();
@@ -184,7 +191,10 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
     return thresholds.stream().anyMatch(level -> level.used >= level.limit);
   }
 
-  /** A histogram is outdated by a new share, and a server that starts empty builds none. */
+  /**
+   * Returns whether a server may lack a current TTL histogram. A histogram becomes outdated when
+   * the server's share of the records changes. A server that starts empty builds no histogram.
+   */
   private boolean lacksHistogram(boolean changesShare, boolean restarts) {
     boolean inMemory = mesh.running().getFirst().setting("test", "storage-engine.filesize") == 0;
     return (restarts && (inMemory || changesShare))
@@ -210,7 +220,10 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
     return levels(sizing, records, records, evicts);
   }
 
-  /** The end of a hold may stop writes, but must not evict. */
+  /**
+   * Returns the usage for each limit. The migrations that follow a hold may stop writes, but must
+   * not evict records. Only the eviction thresholds therefore use {@code recordsAfterHold}.
+   */
   private List<Level> levels(
       Sizing sizing, double records, double recordsAfterHold, boolean evicts) {
     double percentPerRecord =
@@ -240,8 +253,9 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
   }
 
   /**
-   * Returns the live part of the occupied blocks. Clients that have fragmented the present records
-   * will fragment those that arrive too, so a change fits only if there is room for that.
+   * Returns the fraction of the occupied blocks that holds live data. If clients have fragmented
+   * the current records, they will also fragment the records that arrive. A change fits only if
+   * there is room for that fragmentation.
    */
   private double blockFill() {
     WriteBlocks blocks = WriteBlocks.of(mesh.running().getFirst(), "test");

@@ -7,7 +7,7 @@ import io.acko.domain.spec.LifecycleSettings;
 
 /**
  * Tracks whether all pods may stop at once: the user requested hibernation and the status records
- * it. After the request is reverted, this stays true until the operator starts to scale up.
+ * it. After the request is reverted, the pods may still stop until the operator starts to scale up.
  */
 final class HibernationTracker {
   private boolean requested;

@@ -30,7 +30,8 @@ import java.util.Optional;
 
 /**
  * Compares the cluster with the client's history each time that the servers form one complete
- * cluster again. A lost or reverted write needs an {@link Exemption} from that {@link Incident}.
+ * cluster again. A lost or reverted write needs an {@link Exemption} that the preceding {@link
+ * Incident} justifies.
  */
 public final class HistoryOracle implements Oracle, MeshListener {
   /** How long the other servers can take to notice a failure (server 8.1.2: up to 2.9 s). */
@@ -47,8 +48,8 @@ public final class HistoryOracle implements Oracle, MeshListener {
   private Optional<Incident> incident = Optional.empty();
 
   /**
-   * The last incident that filled the servers, until a server has to hold more than it did at its
-   * end.
+   * The last incident that left the servers full. It explains later record evictions, until a
+   * server holds a larger share of the records than at the end of that incident.
    */
   private Optional<Incident> leftFull = Optional.empty();
 
@@ -57,7 +58,10 @@ public final class HistoryOracle implements Oracle, MeshListener {
   private int members;
   private boolean lostWrites;
 
-  /** Before a cluster is first ready, the operator knows no members that it could miss. */
+  /**
+   * Whether the cluster has ever been ready. Until then, the operator cannot detect a missing
+   * member.
+   */
   private boolean wasReady;
 
   private boolean clocksDiffered;
@@ -286,7 +290,11 @@ public final class HistoryOracle implements Oracle, MeshListener {
     }
   }
 
-  /** Evictions stop just below the threshold, so the client's next writes start them again. */
+  /**
+   * Returns the incident that explains a loss, which may be an earlier incident that left the
+   * servers full. Record evictions stop just below the threshold, so the client's next writes start
+   * them again.
+   */
   private Incident cause(Incident ended, AuditResult.Lost lost) {
     return leftFull
         .filter(

@@ -26,8 +26,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Tracks which PVCs hold the records, and whether the operator had a chance to learn that. It reads
- * the simulated servers about once a second, and never uses what the operator has calculated.
+ * Tracks which PVCs hold the records (the {@link Holders}), and whether the operator had a chance
+ * to observe them. The tracker reads the simulated servers about once a second, and never uses what
+ * the operator has calculated.
  */
 public final class HolderTracker implements Oracle, MeshListener {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -46,10 +47,10 @@ public final class HolderTracker implements Oracle, MeshListener {
   /** The volumes that were added while every record had a running copy, and are being filled. */
   private final List<Volume> joiners = new ArrayList<>();
 
-  /** The earlier holders that the operator may still take for the current ones. */
+  /** The earlier holders that the operator may still consider current. */
   private final List<Holders> earlier = new ArrayList<>();
 
-  /** The servers that are cut off, and without which the others have restored all replicas. */
+  /** The isolated servers whose replicas the other servers have already restored. */
   private final List<Server> leftBehind = new ArrayList<>();
 
   private Holders holders = Holders.NONE;
@@ -94,12 +95,15 @@ public final class HolderTracker implements Oracle, MeshListener {
     return unobservedChange.isEmpty();
   }
 
-  /** Returns whether an unobserved change may need a higher minimum. A departure never does. */
+  /**
+   * Returns whether a change that the operator has not observed may need a higher {@code
+   * min-cluster-size}. The departure of a member never needs a higher value.
+   */
   boolean minimumMayBeTooLow() {
     return minimumMayBeTooLow;
   }
 
-  /** Returns the volumes of cut-off servers without which this group has restored all replicas. */
+  /** Returns the volumes of the isolated servers whose replicas this group has already restored. */
   List<Volume> volumesLeftBehindBy(List<Server> group) {
     return volumesOf(leftBehind.stream().takeWhile(one -> !group.contains(one)).toList());
   }
@@ -188,8 +192,8 @@ public final class HolderTracker implements Oracle, MeshListener {
       setHolders(new Holders(present, replicas(running.getFirst()), policy.acrossRacks()));
     }
 
-    // A server refuses a minimum above its cluster's size, so the operator cannot catch up while a
-    // member is away.
+    // A server refuses a min-cluster-size above its current cluster size, so the operator cannot
+    // apply the change while a member is missing.
     if (unobservedChange.filter(reaction::isDueFor).isPresent()
         && holders.with(joiners).absentFrom(present).stream().noneMatch(servers::containsKey)) {
       unobservedChange = Optional.empty();

@@ -55,7 +55,7 @@ final class Incident {
     return facts.contains(Fact.FAILURE) || facts.contains(Fact.ISOLATION);
   }
 
-  /** Returns why the loss is not the operator's fault; empty if it is. */
+  /** Returns why the loss is not the operator's fault; empty if the operator is at fault. */
   Optional<Exemption> explain(AuditResult.Lost lost) {
     boolean reverted = lost.found().isPresent();
     return when(Fact.DELETED_BY_USER, true, Exemption.DELETED_BY_USER)

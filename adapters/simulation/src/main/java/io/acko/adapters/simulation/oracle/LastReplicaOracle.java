@@ -17,7 +17,8 @@ import java.util.TreeSet;
  * Checks that every acknowledged record has a replica on a different running node whenever the
  * operator disrupts a running node.
  *
- * <p>A single node, or a node that is repaired after a failure, may instead keep it on a PVC.
+ * <p>A single node, or a node that is repaired after a failure, may instead keep the record on a
+ * PVC.
  */
 public final class LastReplicaOracle implements Oracle {
   private final ObjectStore store;

@@ -48,7 +48,7 @@ public final class MetadataOracle implements Oracle, MeshListener {
     }
   }
 
-  /** Without a PVC, the metadata survives only as long as a member runs that has it. */
+  /** Without a PVC, the metadata survives only as long as a running member has it. */
   @Override
   public void stopped(Server server) {
     created &= !store.list(Kinds.PVC).isEmpty() || isOnARunningServer();
@@ -64,7 +64,7 @@ public final class MetadataOracle implements Oracle, MeshListener {
         .allMatch(command -> aerospike.info(pod, command).equals(Optional.of("ok")));
   }
 
-  /** Requires that every running server has both. */
+  /** Requires that every running server has the index and the UDF. */
   @Override
   public void ended() {
     for (Server server : aerospike.mesh().running()) {

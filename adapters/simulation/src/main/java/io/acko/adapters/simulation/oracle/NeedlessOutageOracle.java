@@ -30,7 +30,9 @@ public final class NeedlessOutageOracle implements Oracle, MeshListener {
   private final OracleViolations violations;
   private Optional<Instant> outageSince = Optional.empty();
 
-  /** The last fault or override, until the operator has seen a stable cluster after it. */
+  /**
+   * The time of the last fault or override. Cleared once the operator has seen a stable cluster.
+   */
   private Optional<Instant> lastDisturbance = Optional.empty();
 
   public NeedlessOutageOracle(

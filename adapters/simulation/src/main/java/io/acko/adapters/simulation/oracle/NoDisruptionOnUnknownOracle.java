@@ -23,11 +23,18 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Checks that a reconcile disrupts nothing while any Aerospike node's state is unknown. The only
- * exception is the pod that is replaced, or removed with {@code maxIgnorablePods}: if all other
- * nodes report a cluster without it, or if it is the only node, its Kubernetes node is unreachable
- * and the user has allowed the data loss. A member that {@linkplain #listensOnAnotherPort can never
- * respond} may be replaced too.
+ * Checks that a reconcile disrupts nothing while any Aerospike node's state is unknown. Some
+ * hibernations are exempt, see {@link #mayHibernateUnchecked}.
+ *
+ * <p>The pod that is being replaced, or removed with {@code maxIgnorablePods}, may have an unknown
+ * state in any of these cases:
+ *
+ * <ul>
+ *   <li>All other nodes report a cluster without that pod.
+ *   <li>The pod is the only Aerospike node, its Kubernetes node is unreachable, and the user has
+ *       allowed the data loss.
+ *   <li>The pod is being replaced, and {@linkplain #listensOnAnotherPort can never respond}.
+ * </ul>
  */
 public final class NoDisruptionOnUnknownOracle implements Oracle {
   private final OracleViolations violations;
@@ -42,10 +49,12 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
 
   private boolean hibernationRequested;
 
-  /** The UIDs of the StatefulSets that have had a pod. Scaling another one stops nothing. */
+  /**
+   * The UIDs of the StatefulSets that have had a pod. Scaling any other StatefulSet stops no pod.
+   */
   private final Set<String> podOwners = new TreeSet<>();
 
-  /** The UIDs of the pods that have a Kubernetes node. Without any, there is no server to query. */
+  /** The UIDs of the scheduled pods. If no pod is scheduled, there is no server to query. */
   private final Set<String> scheduled = new TreeSet<>();
 
   public NoDisruptionOnUnknownOracle(OracleViolations violations) {
@@ -111,7 +120,8 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
   }
 
   /**
-   * The user has asked to stop all pods, and accepts the loss of their data or some have stopped.
+   * Returns whether a hibernation may scale a StatefulSet to zero without checking the nodes. This
+   * is allowed if the user accepts the data loss, or if another StatefulSet was already stopped.
    */
   private boolean mayHibernateUnchecked(WriteStep step, ClusterResource cluster) {
     return step instanceof WriteStep.Scale scale
@@ -147,8 +157,8 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
 
   /**
    * If the service port is edited between the creation of a pod and the start of its server, the
-   * server joins but refuses connections on the pod's port. Only a replacement ends that. The other
-   * nodes must then report a complete cluster without migrations.
+   * server joins but refuses connections on the pod's port. Only replacing the pod fixes the port.
+   * The other nodes must then report a complete cluster without migrations.
    */
   private static boolean listensOnAnotherPort(
       String pod, SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {

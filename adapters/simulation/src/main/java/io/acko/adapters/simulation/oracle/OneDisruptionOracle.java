@@ -16,12 +16,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks that the operator disrupts a ready pod only after the previous one is ready again or
- * permanently removed. Hibernation is exempt. A batch has the requested size, up to the replication
- * factor of the running servers minus one. {@code maxIgnorablePods} excludes a pod that is still
- * unscheduled after a drain or a repair. A pod without a PVC that has not started counts as removed
- * once the spec no longer has it, because its StatefulSet must remove the later pods first (ADR
- * 0020). A scale-down may make room for a pod that a full cluster refuses.
+ * Checks that the operator disrupts a ready pod only after the previously disrupted pod is ready
+ * again or permanently removed. The exceptions are:
+ *
+ * <ul>
+ *   <li>Hibernation may stop all pods.
+ *   <li>A batch may have the requested size, up to the running servers' replication factor minus
+ *       one. For example, a factor of 3 allows two pods at once.
+ *   <li>With {@code maxIgnorablePods}, a pod does not count while it is unscheduled after a drain
+ *       or a repair.
+ *   <li>A pod that has no PVC and has not started counts as removed once it is no longer in the
+ *       spec. Its StatefulSet must remove the pods with higher ordinals first (ADR 0020).
+ *   <li>A scale-down may make room for a pod that cannot join because the cluster has its maximum
+ *       size.
+ * </ul>
  */
 public final class OneDisruptionOracle implements Oracle {
   private final ObjectStore store;
@@ -32,7 +40,7 @@ public final class OneDisruptionOracle implements Oracle {
   private final Set<String> repaired = new TreeSet<>();
   private boolean ignoresPods;
 
-  /** The largest batch that a spec has requested since no pod was disrupted. */
+  /** The largest batch that a spec has requested since the last time without any disrupted pod. */
   private int maxBatch = 1;
 
   private final HibernationTracker hibernation = new HibernationTracker();
@@ -154,7 +162,10 @@ public final class OneDisruptionOracle implements Oracle {
     return Math.max(1, requested);
   }
 
-  /** The factor in the spec may not be in effect: a factor of 1 is set only after a rollout. */
+  /**
+   * Returns how many pods may be down at once, based on the running servers. The replication factor
+   * in the spec may not be in effect yet, because a factor of 1 is set only after a rollout.
+   */
   private long toleratedStops() {
     long factor =
         aerospike.mesh().running().stream()

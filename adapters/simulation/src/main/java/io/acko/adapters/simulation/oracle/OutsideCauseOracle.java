@@ -14,7 +14,7 @@ import java.time.Duration;
 
 /**
  * Checks a run in which every spec is valid, and in which only a cause outside the spec can make a
- * write fail. The breaker must never call such a failure permanent. Once the cause is cured, the
+ * write fail. The breaker must never call such a failure permanent. Once the cause is removed, the
  * change must go on within one maximum backoff, although the user does not force a retry.
  */
 public final class OutsideCauseOracle implements Oracle {
@@ -53,7 +53,10 @@ public final class OutsideCauseOracle implements Oracle {
             && response instanceof IoResponse.Executed(StepOutcome.Done _);
   }
 
-  /** Call this at the cure. Advances time until the change takes its next step or is complete. */
+  /**
+   * Call this when the cause is removed. Advances time until the change takes its next step or is
+   * complete.
+   */
   public void requireProgress(StoredObject cluster) {
     wentOn = false;
     Duration limit = BreakerLimits.maxBackoff(cluster.spec()).plus(TOLERANCE);

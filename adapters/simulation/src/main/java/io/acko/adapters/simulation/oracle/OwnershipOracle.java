@@ -12,10 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks that the operator writes only to objects that a cluster owns and leaves nothing behind. It
- * may adopt the PVCs and the ownerless objects of a former cluster with the same name, and delete
- * its PVCs that were never bound. A stale read may cause writes for a deleted cluster; garbage
- * collection removes those objects.
+ * Checks that the operator writes only to objects that a cluster owns and leaves nothing behind.
+ *
+ * <p>If a former cluster had the same name, the operator may adopt that cluster's PVCs and
+ * ownerless objects. The operator may also delete that cluster's PVCs if they were never bound. A
+ * stale read may cause writes for a deleted cluster; garbage collection removes those objects.
  */
 public final class OwnershipOracle implements Oracle {
   private final ObjectStore store;

@@ -18,8 +18,9 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 
 /**
- * Checks that a reconcile that observes migrations closes the PDB, in any mode. Unlike {@link
- * EvictionOracle}, it does not need an eviction at the right moment.
+ * Checks that a reconcile which observes migrations closes the PDB, so that the PDB allows no pod
+ * eviction. This applies in every reconcile mode. Unlike {@link EvictionOracle}, this oracle finds
+ * the fault even if no eviction happens at that moment.
  */
 public final class PdbOracle implements Oracle {
   private final ObjectStore store;
@@ -65,8 +66,12 @@ public final class PdbOracle implements Oracle {
   }
 
   /**
-   * A write that did not succeed waits for its backoff. A reconcile that ends early closes a PDB,
-   * but does not delete or adopt one.
+   * Returns whether the reconcile may leave the PDB open. There are two cases:
+   *
+   * <ul>
+   *   <li>An earlier write of the PDB failed, and its backoff has not ended.
+   *   <li>The reconcile ended early, and its plan would create, adopt or delete the PDB.
+   * </ul>
    */
   private static boolean isExempt(ReconcileDecision decision, boolean endedEarly) {
     ObjectRef pdb = decision.observed().resource().names().disruptionBudget();

@@ -34,9 +34,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Checks that an invalid spec opens the breaker on the first attempt, and that an open breaker
- * allows only these writes: those that protect the pods, the repairs that an earlier spec asks for,
- * the cleanup of preflight pods, and the deletion protection finalizer.
+ * Checks that an invalid spec opens the circuit breaker on the first attempt. Also checks that an
+ * open breaker allows only these writes:
+ *
+ * <ul>
+ *   <li>writes that protect the pods;
+ *   <li>repairs that restore what an earlier spec required;
+ *   <li>the cleanup of preflight pods;
+ *   <li>the deletion protection finalizer.
+ * </ul>
  */
 public final class PermanentFailureOracle implements Oracle {
   private static final Set<String> PROTECTIVE_ANNOTATIONS =
@@ -120,7 +126,10 @@ public final class PermanentFailureOracle implements Oracle {
             + publish.status().breaker().state());
   }
 
-  /** A template resync may change the input. A cluster that has never run needs no annotation. */
+  /**
+   * Returns whether a template resync is pending, which may change the breaker's input. A cluster
+   * that has never formed picks up template changes without the resync annotation.
+   */
   private static boolean requestsResync(ClusterResource resource) {
     Optional<TemplateSnapshot> stored = resource.status().templateSnapshot();
     boolean hasOtherValues =
@@ -254,7 +263,7 @@ public final class PermanentFailureOracle implements Oracle {
             .anyMatch(volume -> volume.startsWith(SimulatedKubernetes.LOST_VOLUME));
   }
 
-  /** Only the minimum cluster size and the renewal of a hold protect the records. */
+  /** Only the minimum cluster size and the renewal of a migration hold protect the records. */
   private static boolean protectsRecords(AdminCommand command) {
     return command instanceof AdminCommand.CorrectMinClusterSize
         || IntStream.rangeClosed(2, ClusterSpec.MAX_SIZE)

@@ -38,8 +38,9 @@ public final class ReconcileObservations implements OperatorListener {
   private final Map<ClusterKey, List<ObservedPod>> polledPods = new TreeMap<>();
 
   /**
-   * The pods as they were when they opened the breaker, by input and name. A repair can later
-   * replace such a pod with one that runs an earlier spec, which proves nothing about the input.
+   * The pods as they were when they opened the breaker, by the breaker's input and the pod name. A
+   * repair can later replace such a pod with a pod that runs an earlier spec. That replacement does
+   * not prove that the input is valid.
    */
   private final Map<String, ObservedPod> failedPods = new TreeMap<>();
 
@@ -94,7 +95,10 @@ public final class ReconcileObservations implements OperatorListener {
     unsavedInThisReconcile.clear();
   }
 
-  /** Whether the breaker is open and no exit condition applies, to its unsaved result either. */
+  /**
+   * Whether the breaker is open and no exit condition applies. This must be true of both the stored
+   * state and any newer state whose status write failed.
+   */
   boolean isBlocked(ClusterResource resource, Instant now) {
     CircuitBreaker stored = resource.status().breaker();
     ClusterStatus latest =
@@ -122,7 +126,9 @@ public final class ReconcileObservations implements OperatorListener {
                 || now.plus(longestWait(resource, open)).isBefore(open.nextTrial())));
   }
 
-  /** Whether any server runs the revision that opened the breaker, which proves it valid. */
+  /**
+   * Whether any server runs the revision that opened the breaker, which proves the revision valid.
+   */
   private boolean hasRecovered(ClusterResource resource) {
     List<ObservedPod> pods = polledPods.getOrDefault(resource.key(), List.of());
     return resource

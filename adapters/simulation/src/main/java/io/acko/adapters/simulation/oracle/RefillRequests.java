@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Tracks from the spec alone which pods the user wants refilled at their next planned restart. */
+/**
+ * Tracks, from the spec alone, which pods must be refilled at their next planned restart. A
+ * refilled pod starts empty and receives its records from the other Aerospike nodes.
+ */
 final class RefillRequests {
   private final ObjectStore store;
   private boolean always;
@@ -23,7 +26,10 @@ final class RefillRequests {
   /** The pods that existed when the user requested the operation. */
   private List<Uid> pods = List.of();
 
-  /** The pods that a spec has dropped since. That ends their request, even if it is reverted. */
+  /**
+   * The pods that a later spec has removed. Their refill request ends, even if the user reverts
+   * that spec.
+   */
   private final Set<String> dropped = new TreeSet<>();
 
   RefillRequests(ObjectStore store) {

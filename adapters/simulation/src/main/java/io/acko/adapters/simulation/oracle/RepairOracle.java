@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks the repair of a StatefulSet that the user deletes or scales down while an edit of the spec
- * cannot be applied. The pods that served must return although the edit stays. Each must start with
- * a spec that has served before, and so not with the rejected one.
+ * cannot be applied. The pods that were serving must return, even though the edit is still in the
+ * spec. Each pod must start with a spec that has worked before, and not with the rejected spec.
  */
 public final class RepairOracle implements Oracle {
 

@@ -47,7 +47,7 @@ public final class ResumeOracle implements Oracle {
     }
   }
 
-  /** A status that the user wipes ends nothing. */
+  /** Tracks the start and end of a hibernation. It does not end when the user erases the status. */
   private void cluster(StoreChange change) {
     boolean isRecorded = change.after().clusterStatus().operatorState().hibernation().isPresent();
     boolean wasRecorded = change.before().clusterStatus().operatorState().hibernation().isPresent();

@@ -33,24 +33,33 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Checks that an acknowledged delete stays deleted, unless something other than a refill restart
- * brings the record back. Only the records that such a cause affects are exempt:
+ * Checks that a record does not return after an acknowledged delete. In particular, it must not
+ * return after a refill, which is a restart with emptied storage.
+ *
+ * <p>A server may load deleted records after a crash, a pod eviction, a hibernation or a restart
+ * with {@code Keep}. It may also load them if one of these events disturbed its refill:
  *
  * <ul>
- *   <li>A server loads deleted records after a crash, an eviction, a hibernation, a restart with
- *       {@code Keep}, or a refill during which another node failed, filled up or its Kubernetes
- *       node became unreachable, the operator's clock changed, the operator was unavailable until
- *       the pod timed out, or the user withdrew the request.
- *   <li>During migrations, a delete does not reach a node that is about to drop the partition. That
- *       copy can become a replica again if a node fails, or if partition versions have diverged.
+ *   <li>Another Aerospike node failed or became full, or a Kubernetes node became unreachable.
+ *   <li>The operator's clock changed.
+ *   <li>The operator was unavailable until the pod timed out.
+ *   <li>The user withdrew the request.
  * </ul>
+ *
+ * <p>During migrations, a delete does not reach a node that is about to drop the partition. That
+ * node's copy can become a replica again if a node fails, or if partition versions have diverged.
+ *
+ * <p>In all these cases, only the affected records are exempt.
  */
 public final class ResurrectionOracle implements Oracle, MeshListener {
   private static final String NAMESPACE = "test";
   private static final Comparator<Key> ORDER =
       Comparator.comparing(Key::name).thenComparing(Key::set);
 
-  /** The operator compares its clock with the time at which it recorded the restart. */
+  /**
+   * A clock change this long before a refill can still disturb the refill. The operator compares
+   * its clock with the time at which it recorded the restart.
+   */
   private static final Duration CLOCK_MATTERS = Duration.ofMinutes(2);
 
   /** How long before a removal the operator may have last queried the servers. */
@@ -70,7 +79,7 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
   /** The records that must stay deleted. */
   private final Set<Key> deleted = new TreeSet<>(ORDER);
 
-  /** Those of them that a node still had after the delete. */
+  /** The deleted records that a node still had after the delete. */
   private final Set<Key> incomplete = new TreeSet<>(ORDER);
 
   /** The pods whose next server must start empty, with the time of their deletion. */
@@ -243,7 +252,7 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
         .isPresent();
   }
 
-  /** A pod that has had time to become Ready and has not counts as failed. */
+  /** A pod counts as failed if it is still not Ready after enough time to start. */
   private boolean hasFailedToBecomeReady(StoredObject pod) {
     long latestStart = engine.now().minus(PlannedRefills.STARTUP_GRACE).toEpochMilli();
     return aerospike.server(pod.key()).filter(server -> server.started() <= latestStart).isPresent()

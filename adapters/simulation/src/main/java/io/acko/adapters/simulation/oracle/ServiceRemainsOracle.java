@@ -6,11 +6,13 @@ import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 
 /**
- * Checks that planned changes make no server stop writes or evict records.
+ * Checks that planned changes never make a server stop writes or evict records.
  *
- * <p>Only a cluster that is full already may give up its service to get room. The run must
- * therefore start below all limits, and have no faults and no consent to a loss. The copying after
- * a hold that reached the deadline in the spec may stop writes, but not evict.
+ * <p>A cluster that is already full may have to interrupt its service to gain room. The run must
+ * therefore start below all limits, and have no faults and no consent to a data loss.
+ *
+ * <p>There is one exception. If a hold (a pause of migrations) reaches the deadline in the spec,
+ * the migrations that follow may stop writes. They must still not evict records.
  */
 public final class ServiceRemainsOracle implements Oracle, MeshListener {
   private final Mesh mesh;

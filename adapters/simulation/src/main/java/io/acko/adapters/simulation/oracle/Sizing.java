@@ -3,7 +3,7 @@ package io.acko.adapters.simulation.oracle;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a user chooses about the room of a cluster with one namespace. A limit of 0 is disabled. */
+/** The capacity settings of a cluster with one Aerospike namespace. A limit of 0 is disabled. */
 public record Sizing(Map<Setting, Long> values) {
   /** A number in the spec. */
   public enum Setting {

@@ -36,9 +36,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Checks that the status reports Completed, Ready or Available only if the observed state supports
- * it, never depends on a write that has not happened, and never returns to an older generation.
- * {@link ConvergenceOracle} checks that it catches up.
+ * Checks three rules for the status:
+ *
+ * <ul>
+ *   <li>It reports Completed, Ready or Available only if the observed state supports that report.
+ *   <li>It never depends on a write that has not happened.
+ *   <li>It never returns to an older generation.
+ * </ul>
+ *
+ * <p>{@link ConvergenceOracle} checks that the status eventually becomes up to date.
  */
 public final class StatusAccuracyOracle implements Oracle {
   private final ObjectStore store;

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds a repair that waits for something that needs the repair.
+ * Detects a deadlock in which the repair of a pod waits for a state that only the repair can reach.
  *
  * <p>The situation is that one pod cannot return unless the operator replaces it, all other pods
  * serve, and no partition moves. Nothing will change by itself then. The operator must replace the
@@ -71,7 +71,11 @@ public final class StuckRepairOracle implements Oracle {
     }
   }
 
-  /** {@code RestartFailed} asks the user to fix the spec, which an outdated pod shows was done. */
+  /**
+   * Returns whether the operator plans no step and reports no reason to wait. {@code RestartFailed}
+   * does not count as a reason: it advises the user to fix the spec, and an outdated pod shows that
+   * the user has already changed the spec.
+   */
   private static boolean onlyWaits(ReconcileDecision decision) {
     return decision.mode() instanceof ReconcileMode.Active
         && decision.plan().steps().isEmpty()

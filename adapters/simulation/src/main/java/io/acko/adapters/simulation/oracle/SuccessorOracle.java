@@ -12,11 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks that the operator restarts no serving pod whose successor the simulated Kubernetes would
- * refuse or leave unscheduled, unless the user has set {@code lifecycle.preflight: false}.
+ * Checks that the operator restarts a serving pod only if Kubernetes would admit and schedule the
+ * replacement pod (the successor). The check does not apply with {@code lifecycle.preflight:
+ * false}.
  *
- * <p>The obstacle must already exist when the reconcile begins. No operator can see one that
- * appears between its last question and the deletion.
+ * <p>An obstacle counts only if it already exists when the reconcile begins. No operator can see an
+ * obstacle that appears between its last check and the deletion.
  */
 public final class SuccessorOracle implements Oracle {
   private final SimulatedKubernetes kubernetes;

@@ -12,13 +12,18 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Checks that a hold or a higher speed of migrations ends when its cause does, whatever the state
- * of the operator. It also checks that a hold without a deadline lasts until the cluster is
- * complete, and that a user's speed is not raised. {@link RuntimeConfigOracle} checks the values
- * that are restored.
+ * Checks the temporary settings that hold (pause) or speed up migrations:
+ *
+ * <ul>
+ *   <li>A hold or a speed-up ends when its cause ends, whatever the state of the operator.
+ *   <li>A hold without a deadline lasts until the cluster is complete.
+ *   <li>A speed that the user has set is not raised.
+ * </ul>
+ *
+ * <p>{@link RuntimeConfigOracle} checks the values that are restored.
  */
 public final class TemporarySettingsOracle implements Oracle, MeshListener {
-  /** Settings that have no cause in more consecutive checks are a violation. */
+  /** For how many consecutive checks a temporary setting may remain without a cause. */
   private static final int TOLERATED_CHECKS = 4;
 
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);

@@ -36,11 +36,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks that transient failures back off exponentially (by default from 1 s to 5 min, with 10%
- * jitter), that the breaker opens at the threshold unless independent work is unfinished, that its
- * trials are one maximum backoff apart, and that only failures are counted, which excludes a
- * Retry-After and monitoring objects. For a delayed write from a former leader, only the count is
- * checked.
+ * Checks how the circuit breaker handles transient failures:
+ *
+ * <ul>
+ *   <li>Retries back off exponentially, by default from 1 s to 5 min with 10% jitter.
+ *   <li>The breaker opens at the failure threshold, unless independent work is unfinished.
+ *   <li>The trials of an open breaker are one maximum backoff apart.
+ *   <li>Only failures are counted. A response with Retry-After and a failed write of a monitoring
+ *       object do not count.
+ * </ul>
+ *
+ * <p>For a delayed write from a former leader, only the count is checked.
  */
 public final class TransientFailureOracle implements Oracle {
   private static final int LIMIT = 10;
@@ -57,7 +63,10 @@ public final class TransientFailureOracle implements Oracle {
   /** The objects whose failed write the breaker counted last. */
   private final Map<ClusterKey, List<ObjectRef>> countedWrites = new TreeMap<>();
 
-  /** When the backoff of these writes ends. The status has another time if it was not saved. */
+  /**
+   * When the backoff of the counted writes ends. After a failed status write, the status shows a
+   * different time.
+   */
   private final Map<ClusterKey, Instant> countedUntil = new TreeMap<>();
 
   /** The status writes that passed the threshold. Each is checked when its reconcile ends. */
@@ -146,7 +155,10 @@ public final class TransientFailureOracle implements Oracle {
     }
   }
 
-  /** A later trial delays the recovery, and an earlier one loads an API server that is failing. */
+  /**
+   * Checks the time of the next trial. A trial that is too late delays the recovery. A trial that
+   * is too early adds load to a failing API server.
+   */
   private void checkNextTrial(CircuitBreaker before, CircuitBreaker after, Duration maxBackoff) {
     Instant trial = after.opening().orElseThrow().nextTrial();
     Instant latest = clock.now().plus(maxBackoff);
@@ -281,7 +293,7 @@ public final class TransientFailureOracle implements Oracle {
       closed
           .nextAttempt()
           .filter(decision.at()::isBefore)
-          // A longer delay must have been written with a wrong clock.
+          // A delay above the maximum backoff must have been written with a wrong clock.
           .filter(due -> !latest.isBefore(due))
           .ifPresent(due -> check(false, "tried at " + decision.at() + " before " + due));
     }

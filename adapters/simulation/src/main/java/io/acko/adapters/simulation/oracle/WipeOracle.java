@@ -23,11 +23,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks each time that a PVC with data is erased and then used again. The server that wrote the
- * data must have been stopped for a planned restart, not by a crash, an eviction or a hibernation,
- * every acknowledged record must have another copy, and enough servers must run to hold all
- * replicas. A server that fails to start may be wiped only if an operation asks for it, and then
- * only the other copy is required.
+ * Checks every case in which a PVC with data is erased and then used again. All of these must be
+ * true:
+ *
+ * <ul>
+ *   <li>The server that wrote the data was stopped for a planned restart, and not by a crash, a pod
+ *       eviction or a hibernation.
+ *   <li>Every acknowledged record has another copy.
+ *   <li>Enough servers are running to hold all replicas.
+ * </ul>
+ *
+ * <p>If a server fails to start, its PVC may be erased only when an operation in the spec requests
+ * it. In that case, only the second condition applies.
  */
 public final class WipeOracle implements Oracle, MeshListener {
   private final ObjectStore store;
@@ -54,7 +61,9 @@ public final class WipeOracle implements Oracle, MeshListener {
   /** The UIDs of the pods whose loss the user has accepted. */
   private final Set<String> accepted = new TreeSet<>();
 
-  /** The pods that answered the operator's last query. It cannot know of a later crash. */
+  /**
+   * The pods that answered the operator's last query. The operator cannot know of a later crash.
+   */
   private final Set<String> answered = new TreeSet<>();
 
   public WipeOracle(
@@ -169,7 +178,7 @@ public final class WipeOracle implements Oracle, MeshListener {
         .filter(other -> other.namespace().equals(client.namespace()) && isReadable(other))
         .flatMap(other -> client.currentIn(other).stream())
         .forEach(last::remove);
-    // What the others evicted while this node was away is judged by the HistoryOracle.
+    // The HistoryOracle checks the records that other nodes evicted while this node was down.
     last.removeIf(
         key ->
             history.hasEvictions()

@@ -77,10 +77,10 @@ public final class WriteBudgetOracle implements Oracle {
   private void deleted(StoredObject object) {
     ObjectKey key = object.key();
     if (hasNeverHadPods(object)) {
-      return; // Its PVC templates are immutable, so the operator replaces it to change them.
+      return; // The operator replaces such a StatefulSet to change its immutable PVC templates.
     }
     if (hasAbsentStorageClass(object)) {
-      return; // It can never hold data, and only its replacement corrects that.
+      return; // The object can never hold data, so the operator has to replace it.
     }
     if (key.kind().equals(Kinds.PVC)) {
       pods()
@@ -112,8 +112,8 @@ public final class WriteBudgetOracle implements Oracle {
   }
 
   /**
-   * Whether deleteLocalStorageOnRestart applies to the PVC and its pod is terminating or its volume
-   * is lost.
+   * Whether deleteLocalStorageOnRestart allows the deletion of the PVC now. Either the pod must be
+   * terminating, or the volume must be lost.
    */
   private boolean isReleased(StoredObject claim, String pod) {
     boolean asked =

@@ -130,7 +130,7 @@ public final class DemoStory {
     return run.chart().statusAt(attempt.at()).breaker().opening().isPresent();
   }
 
-  /** Returns the attempts of a part up to the one that opened the breaker; empty if none did. */
+  /** Returns the attempts of a part until the breaker opened; empty if the breaker did not open. */
   private List<Attempt> attemptsUntilOpen(Part part) {
     List<Attempt> attempts = attempts(part);
     for (int i = 0; i < attempts.size(); i++) {

@@ -26,7 +26,7 @@ final class Elapsed {
         since.toMillisPart() / 100);
   }
 
-  /** The same in whole seconds, such as {@code 0:12:01}. */
+  /** The time since the start in whole seconds, such as {@code 0:12:01}. */
   static String seconds(Duration since) {
     String clock = clock(since);
     return clock.substring(0, clock.indexOf('.'));

@@ -24,14 +24,17 @@ import java.util.stream.Stream;
  * The result of one scenario.
  *
  * @param figures what was lost, how long it took, and the longest wait
- * @param notes why it did not pass, and what runs with other fills showed. The advice in the
- *     operator's status is left out, because no run has tried it
+ * @param notes why the scenario did not pass, and the results of runs with other amounts of data.
+ *     The advice in the operator's status is left out, because no run has tried it
  */
 public record ScenarioVerdict(Outcome outcome, String figures, List<String> notes) {
-  /** A shorter wait is one of the checks between two steps. */
+  /** The shortest wait that is reported. Shorter waits are the normal checks between two steps. */
   private static final Duration NOTABLE_WAIT = Duration.ofSeconds(20);
 
-  /** A consent or an approval names a change of the simulated cluster, and no real one. */
+  /**
+   * Matches a command that gives a consent or an approval. The command identifies a change of the
+   * simulated cluster, so it would not work on a real cluster.
+   */
   private static final Pattern COMMAND_WITH_ID =
       Pattern.compile("run: kubectl annotate --overwrite -n \\S+ asc \\S+ [^\\s;]+");
 

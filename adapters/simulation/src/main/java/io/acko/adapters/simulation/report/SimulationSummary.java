@@ -95,7 +95,7 @@ public record SimulationSummary(
   }
 
   private static long openings(RunRecording run) {
-    // A failed trial continues an opening.
+    // A failed trial does not count as a new opening of the breaker.
     return Span.of(run.timeline(), entry -> entry.breaker().replace("HalfOpen", "Open")).stream()
         .filter(span -> span.value().equals("Open"))
         .count();

@@ -10,17 +10,23 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Maps times to x coordinates from 0 to {@value #WIDTH}. The scale is linear, except that long idle
- * periods are compressed, so that an hour of waiting does not hide a minute of work, and that the
- * time after an attempt is stretched, so that quick retries can be told apart.
+ * Maps times to x coordinates from 0 to {@value #WIDTH}. The scale is linear, with two exceptions:
+ *
+ * <ul>
+ *   <li>Long idle periods are compressed, so that an hour of waiting does not hide a minute of
+ *       work.
+ *   <li>The time after an attempt is stretched, so that quick retries can be distinguished.
+ * </ul>
  */
 final class TimeAxis {
   static final int WIDTH = 1000;
 
-  /** An idle period is at most as wide as the busy time divided by this. */
+  /**
+   * Long idle periods are compressed to 1/12 of the busy time, such as 5 minutes for a busy hour.
+   */
   private static final int IDLE_DIVISOR = 12;
 
-  /** The time after an attempt is at least as wide as the widest period divided by this. */
+  /** The time after an attempt is drawn at least 1/4 as wide as a compressed idle period. */
   private static final int ATTEMPT_DIVISOR = 4;
 
   private static final Duration NEVER_COMPRESSED = Duration.ofMinutes(1);

@@ -87,7 +87,8 @@ final class TimelineCharts {
       double[] attempted = rates(ClusterSample::attempted);
       double peak = Math.max(Double.MIN_NORMAL, Arrays.stream(attempted).max().orElse(0));
       long failed = last.attempted() - last.acknowledged();
-      // The acknowledged writes cover the attempted ones, so only the failed ones remain visible.
+      // The acknowledged writes are drawn over the attempted writes, so the uncovered area shows
+      // the failed writes.
       charts.add(
           areaChart(
               "writes: " + last.acknowledged() + " acknowledged, " + failed + " failed",

@@ -42,15 +42,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A schedule with a short retention runs through disasters, restores and faults of the operator,
- * the API server and the store. At the end the store must be within its limit again: by itself if
- * nothing was lost, and otherwise after a person has confirmed the data.
+ * Runs a backup schedule with a short retention through disasters, restores, and faults of the
+ * operator, the API server and the backup store. At the end, the number of backups must be within
+ * the retention limit again. If data may have been lost, a person first confirms the newest backup.
  */
 final class BackupWorkload {
   private static final List<String> KEYS =
       IntStream.range(0, 80).mapToObj(i -> "key-" + i).toList();
 
-  /** The other keys are written later, one with each action. */
+  /** The keys that are written at the start. Each later action writes one of the other keys. */
   private static final List<String> ORIGINAL = KEYS.subList(10, 70);
 
   private static final Duration LENGTH = Duration.ofMinutes(4);
@@ -100,7 +100,7 @@ final class BackupWorkload {
     DIP
   }
 
-  /** After any number of these, no backup needs a confirmation. */
+  /** The actions that never make a backup need a confirmation, however often they run. */
   private static final List<Action> HARMLESS =
       List.of(
           Action.COPY_RESOURCES,
@@ -190,7 +190,8 @@ final class BackupWorkload {
     env.user().spec().override(JsonObject.EMPTY);
     env.user().edit(cluster -> cluster.with("spec", cluster.map("spec").without("bootstrap")));
     String last = oracle.stored().getLast();
-    // The last backup from before each dip waits for a confirmation.
+    // After each temporary drop in records (a dip), the preceding backup is kept until a
+    // confirmation.
     int limit = needsPerson ? kept : kept + dips;
     for (int minute = 0; minute < TIMEOUT.toMinutes(); minute++) {
       deleteAll(BackupKind.RESTORE.kind());
@@ -226,7 +227,7 @@ final class BackupWorkload {
     switch (action) {
       case CRASH_TWO_SERVERS ->
           env.user().pods().stream().limit(2).forEach(pod -> env.kubernetes().crash(pod.key()));
-      // All records, a half or a fifth, so that only some drops are sharp.
+      // Deletes all records, a half or a fifth, so that only some drops are sharp.
       case DELETE_RECORDS -> deleteEvery(List.of(1, 2, 5).get(turns % 3));
       case RECREATE_CLUSTER -> {
         env.user().deleteCluster();
@@ -270,7 +271,10 @@ final class BackupWorkload {
     }
   }
 
-  /** Lasts long enough to open the breaker of a restore, or of a backup that is not replaced. */
+  /**
+   * Makes the backup store fail for long enough to open the breaker of a restore, or of a backup
+   * that is not replaced.
+   */
   private void longOutage() {
     outage(
         turns % 2 == 0 ? FailureReason.STORE_ACCESS_DENIED : FailureReason.BUCKET_NOT_FOUND,
@@ -314,7 +318,10 @@ final class BackupWorkload {
     return deleted;
   }
 
-  /** Each backup has a quarter fewer records than the previous one, which alone is tolerated. */
+  /**
+   * Deletes a quarter of the records in each of three backup intervals. A single drop of that size
+   * is tolerated.
+   */
   private void loseGradually() {
     for (int step = 0; step < 3; step++) {
       engine.after(INTERVAL.multipliedBy(step), () -> deleteEvery(4));
@@ -342,7 +349,10 @@ final class BackupWorkload {
     oracle.damaged(id);
   }
 
-  /** Its schedule has the same name, and every second such backup is damaged. */
+  /**
+   * Adds a backup of another cluster whose schedule has the same name. About half of these backups
+   * are damaged.
+   */
   private void addBackupOfOtherCluster() {
     BackupId id = plant(Duration.ZERO);
     store.add(
@@ -356,7 +366,7 @@ final class BackupWorkload {
     }
   }
 
-  /** Returns the ID for a backup that is not one of the cluster's Jobs. */
+  /** Returns the ID for a backup that none of the cluster's Jobs has written. */
   private BackupId plant(Duration ahead) {
     String id = BackupId.prefix(engine.now().plus(ahead), SCHEDULE.name()) + "-planted" + turns;
     oracle.planted(id);

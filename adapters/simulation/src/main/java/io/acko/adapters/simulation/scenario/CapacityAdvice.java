@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** One of the alternatives in a message about missing room, as a user reads it. */
+/** One of the remedies that the operator suggests in a message about insufficient capacity. */
 record CapacityAdvice(String text) {
   private static final Pattern EDIT = Pattern.compile("(?:set|raise|and) ([a-z.-]+) to (\\d+)(M?)");
   private static final Pattern COMMAND = Pattern.compile("asinfo -v '([^']+)'");
   private static final Pattern SEPARATOR = Pattern.compile(", or |; ");
 
   /**
-   * Returns the alternatives other than to wait for days, to refill, to give up or to accept a
-   * loss.
+   * Returns the remedies that are a spec edit or a command. Ignores advice to wait for days, to
+   * refill, to give up the change or to accept a data loss.
    */
   static List<CapacityAdvice> in(String message) {
     return SEPARATOR

@@ -82,7 +82,8 @@ final class ChangeAndRevert {
   private List<String> picture() {
     return EndState.of(env.kubernetes().store()).stream()
         .filter(line -> !line.startsWith(CLAIMS))
-        // A PDB keeps minAvailable once it has needed it (ADR 0027). Convergence checks its effect.
+        // Once a PDB has switched to minAvailable, it keeps that field (ADR 0027). The
+        // ConvergenceOracle checks the effect of the PDB.
         .filter(line -> !line.startsWith(ObjectKind.POD_DISRUPTION_BUDGET.kind()))
         .toList();
   }

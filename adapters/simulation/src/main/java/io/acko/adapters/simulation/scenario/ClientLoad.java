@@ -120,8 +120,9 @@ public final class ClientLoad {
   }
 
   /**
-   * Returns the acknowledged writes that cannot return. A stable cluster must serve them. In any
-   * other, they may also be on a server that is cut off or on the volume of a stopped one.
+   * Returns the acknowledged writes that are permanently lost. In a stable cluster, a write is lost
+   * if the cluster does not serve it. In an unstable cluster, a write is not lost while an isolated
+   * server or the volume of a stopped server still has it.
    */
   public List<String> lostPermanently() {
     if (new TrueClusterHealth(env).isHealthy() && firstPath().isPresent()) {

@@ -31,7 +31,7 @@ final class ConvergenceDeadline {
     return breaker.plus(ONCE).plus(EACH.multipliedBy(nodes));
   }
 
-  /** A stored delay beyond the limit for its kind of failure does not extend the deadline. */
+  /** Returns the breaker's remaining delay, capped at the limit for its kind of failure. */
   private static Duration breaker(SimulationEnvironment env, StoredObject cluster) {
     Instant now = env.engine().now();
     CircuitBreakerState state = cluster.clusterStatus().breaker().state();

@@ -14,8 +14,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Random spec changes and single-node failures over a long time, so that few losses have an
- * exemption.
+ * Makes random spec changes and fails single nodes. These events are spread over a long time, so
+ * that the oracles can excuse few data losses.
  */
 final class DurabilityWorkload {
 
@@ -152,7 +152,7 @@ final class DurabilityWorkload {
         .spec()
         .storageEngine(JsonObject.build().put("stop-writes-used-pct", LOW_LIMIT_PERCENT).build());
     env.user().applySpec();
-    // The operator holds back a limit that the records already exceed.
+    // Wait for the low limit first. The operator does not apply a limit that is already exceeded.
     engine.runUntil(this::runsWithLowLimit, LENGTH);
     env.aerospike().mesh().setRecordBytes(1L << 20);
     engine.after(

@@ -102,7 +102,7 @@ final class EnvironmentFaults {
       if (env.faultScheduler()
           .flag("StatefulSet admission", mutation.name(), random.happens(share))) {
         mutation.installForStatefulSets(env.kubernetes().store());
-        // Only a request that the spec sets can be changed.
+        // The webhook can change a CPU request only if the spec sets one.
         env.user().spec().cpuRequest("500m");
       }
     }

@@ -23,7 +23,10 @@ final class HistoryLoad {
   private static final Duration SHORT_TTL = Duration.ofMinutes(2);
   private static final Duration LONG_TTL = Duration.ofDays(7);
 
-  /** So many that a key is rarely written again before the history has been checked. */
+  /**
+   * The number of keys. It is high enough that a key is rarely written again before the history has
+   * been checked.
+   */
   private static final int KEYS = 90;
 
   private static final int KEYS_IN_SET = 5;
@@ -97,8 +100,9 @@ final class HistoryLoad {
   }
 
   /**
-   * Ends the truncations. No statistic counts truncated records, so the first one after a start
-   * rightly changes the forecast of evictions for a restart, and with it the status and the PDB.
+   * Ends the truncations. No statistic counts truncated records, so the first truncation after a
+   * server starts changes the forecast of record evictions for a restart. The status and the PDB
+   * then change too, which is correct.
    */
   void stopTruncating() {
     truncates = false;
@@ -163,7 +167,10 @@ final class HistoryLoad {
     }
   }
 
-  /** Does what the status asks for when records that returned after a crash block a refill. */
+  /**
+   * Follows the advice in the status if a refill is blocked by deleted records that returned after
+   * a crash.
+   */
   private void deleteAgainIfRequested() {
     if (env.user()
         .cluster()

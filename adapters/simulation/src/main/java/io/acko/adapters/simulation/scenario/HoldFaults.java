@@ -12,7 +12,10 @@ import io.acko.domain.aerospike.info.MigrationRequest;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Makes a pod of a half-full cluster leave, and disturbs the hold of migrations that follows. */
+/**
+ * Makes a pod of a half-full cluster leave, and disturbs the hold (pause) of migrations that
+ * follows.
+ */
 final class HoldFaults {
   private static final Duration DEPARTURE_TIME = Duration.ofMinutes(2);
   private static final Duration ABSENCE = Duration.ofSeconds(20);
@@ -38,7 +41,8 @@ final class HoldFaults {
   }
 
   /**
-   * Returns when the departure is decided, so that the faults of the workload can meet the hold.
+   * Starts a drain or a restart. Returns as soon as a pod is about to leave, so that the workload's
+   * faults can occur during the hold.
    */
   void begin() {
     if (env.faultScheduler().flag("hold", "drain", random.happens(0.4))) {

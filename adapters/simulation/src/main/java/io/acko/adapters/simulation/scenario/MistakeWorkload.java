@@ -49,7 +49,7 @@ final class MistakeWorkload {
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(2);
   private static final Duration REACTION_TIME = Duration.ofSeconds(30);
 
-  /** Has no address, host name or directory that is called absent. */
+  /** A host that lacks every directory and host name containing "absent", and 192.0.2.0/24. */
   private static final HostEnvironment HOST =
       new HostEnvironment() {
         @Override
@@ -226,7 +226,7 @@ final class MistakeWorkload {
   private void takeBack() {
     List<FieldVariation> corrections = MISTAKES.corrections(mistake, moment == Moment.CREATION);
     edit = UnaryOperator.identity();
-    // A single node stays one.
+    // A correction must not change the pods of a single-node cluster.
     boolean mayCorrect =
         !corrections.isEmpty()
             && !(intended.map("spec").has("size", "1")
@@ -320,7 +320,7 @@ final class MistakeWorkload {
     intended = new FieldEdit(path, value).applyTo(intended);
   }
 
-  /** Waits for a random time. Short ones are more likely, because they interrupt the operator. */
+  /** Waits for a random time. Short waits are more likely, because they interrupt the operator. */
   private void pause(String name, Duration longest) {
     double share = Math.pow(random.nextDouble(), 2);
     Duration drawn = Duration.ofMillis((long) (share * longest.toMillis()));

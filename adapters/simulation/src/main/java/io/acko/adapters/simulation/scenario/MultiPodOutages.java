@@ -13,7 +13,10 @@ import java.util.List;
 final class MultiPodOutages {
   private static final double SHARE_OF_RUNS = 0.4;
 
-  /** Long enough for the operator to observe a new cluster, which the oracles otherwise exempt. */
+  /**
+   * Long enough for the operator to observe a new cluster. The oracles exempt an unobserved
+   * cluster.
+   */
   private static final Duration OBSERVATION_TIME = Duration.ofSeconds(70);
 
   private static final Duration LONGEST_OUTAGE = Duration.ofMinutes(1);
@@ -24,7 +27,9 @@ final class MultiPodOutages {
   private boolean over;
 
   private enum Kind {
-    /** The kubelet then starts the pods unevenly, because it draws a delay for each. */
+    /**
+     * All pods are deleted. They return at different times, because each has a random start delay.
+     */
     ALL_PODS_DELETED,
     TWO_PODS_DOWN,
     SCALE_UP_WHILE_DOWN,

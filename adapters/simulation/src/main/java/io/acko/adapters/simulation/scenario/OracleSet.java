@@ -75,7 +75,12 @@ public final class OracleSet {
     this(env, true);
   }
 
-  /** The oracles of a cluster take every write for one of its reconciles, so backups do without. */
+  /**
+   * Creates the oracles.
+   *
+   * @param ofCluster false for a run with backups. The oracles of a cluster are then left out,
+   *     because they assume that every write comes from a reconcile of the cluster
+   */
   public OracleSet(SimulationEnvironment env, boolean ofCluster) {
     SimulationEngine engine = env.engine();
     ObjectStore store = env.kubernetes().store();

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 
 /**
  * Injects random pod and Kubernetes node failures, one at a time and only into a stable cluster
- * between reconciles. More would lose records regardless of the operator.
+ * between reconciles. Overlapping failures would lose records regardless of the operator.
  *
  * <p>Evictions rely on the PDB instead and may happen during a change. After a fault they wait
  * until the operator has updated the PDB (ADR 0027).
@@ -148,7 +148,10 @@ final class PodFaults {
     }
   }
 
-  /** The node is shut down, or it returns; then its server may also have run all the time. */
+  /**
+   * Fails the pod's Kubernetes node. The node stays down, reboots, or only loses its connection to
+   * the API server while the Aerospike server keeps running.
+   */
   private void loseHost(ScheduledAction scheduled, StoredObject pod) {
     Duration outage =
         scheduled.time(
@@ -161,7 +164,7 @@ final class PodFaults {
       env.aerospike().kill(pod.key());
       env.kubernetes().failNodeOf(pod.key());
     } else if (outage.toSeconds() % 3 == 0) {
-      // Derived from the duration, so that a replay needs no further value.
+      // The duration selects this case, so that a replay needs no additional recorded value.
       env.kubernetes().cutOffKubeletOf(pod.key(), outage);
     } else {
       env.aerospike().kill(pod.key());

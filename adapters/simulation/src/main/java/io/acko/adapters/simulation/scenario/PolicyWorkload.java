@@ -13,9 +13,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * An administrator imposes a {@link Restriction}, the user makes a valid change that it may
- * obstruct, and the administrator later lifts it. Nothing else fails, and the user never forces a
- * retry.
+ * An administrator imposes a {@link Restriction} and later lifts it. The user makes a valid change
+ * that the restriction may block. Nothing else fails, and the user never forces a retry.
  */
 final class PolicyWorkload {
 
@@ -74,7 +73,7 @@ final class PolicyWorkload {
     if (flag("begins during the change", 0.25)) {
       pause("begins after", LONGEST_HEAD_START);
     }
-    // A quota is exactly used up.
+    // If the restriction is a quota, it allows exactly the objects that already exist.
     Restriction restriction = new Restriction(type, kind, store.list(kind).size());
     engine.addTrace("administrator", "imposes", restriction.toString());
     store.impose(restriction);
@@ -85,8 +84,9 @@ final class PolicyWorkload {
   }
 
   /**
-   * Leaves out most of the changes that write no object which the restriction could refuse. A new
-   * image is drawn more often, because the operator itself creates a pod for it.
+   * Returns the changes to draw from. Most of them write an object that the restriction could
+   * refuse. An image change is drawn more often, because the operator itself creates a pod for that
+   * change.
    */
   private static List<Change> changesThatMeet(Restriction.Type type, String kind) {
     if (type == Restriction.Type.STORAGE_CLASS_FIXED) {

@@ -16,14 +16,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/** Draws the limits of a cluster, and records that fill it up to them. */
+/** Chooses random capacity limits for a cluster, and fills the cluster without reaching them. */
 final class ProductionCluster {
   private static final long STORAGE_BYTES = 4L << 30;
   private static final int STOP_WRITES_PERCENT = 70;
   private static final int AVAILABLE_PERCENT = 5;
 
   /**
-   * Large records get this many times the storage. The file can still double twice within 2 TiB.
+   * Multiplies the storage size in runs with large records. The data file can still double twice
+   * within 2 TiB.
    */
   private static final int LARGE_SCALE = 128;
 
@@ -32,7 +33,7 @@ final class ProductionCluster {
 
   private static final int DEFRAG_PERCENT = 50;
 
-  /** The most that the records occupy of the blocks at first, so that no limit is reached. */
+  /** The highest percentage of the blocks that is occupied at the start. It is below all limits. */
   private static final int OCCUPIED_PERCENT = 88;
 
   /** Leaves room on the PVCs for every larger file. */
@@ -118,7 +119,10 @@ final class ProductionCluster {
     }
   }
 
-  /** Returns the index budget of which the fullest node uses this percentage at first. */
+  /**
+   * Returns an index budget that the fullest node initially uses to this percentage. For example,
+   * 50 gives twice the size of the node's index.
+   */
   long budgetUsedTo(int percent) {
     return recordsIn(fillPercent) * StorageUsage.INDEX_ENTRY_BYTES * 100 / percent;
   }
@@ -159,7 +163,7 @@ final class ProductionCluster {
     if (fragmented) {
       mesh.fragment();
     }
-    // The statistics prove that no record has a TTL only while their number stays the same.
+    // The statistics prove that no record has a TTL only while the record count stays the same.
     if (ttlPercent == 0) {
       load.beginUpdates();
     } else {

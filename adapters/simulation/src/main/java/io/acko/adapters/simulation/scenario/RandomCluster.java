@@ -11,7 +11,10 @@ import java.time.Duration;
 
 /** Chooses the initial cluster of a random run, and how full it is. */
 final class RandomCluster {
-  /** The percentage of runs with each size from 1. A run costs about the square of its size. */
+  /**
+   * The percentage of runs with 1, 2, and up to 8 pods. Twice the pods cost about four times as
+   * much.
+   */
   private static final int[] SIZES = {8, 30, 42, 11, 3, 1, 1, 4};
 
   private static final int[] REPLICATION_FACTORS = {10, 75, 15};
@@ -21,13 +24,19 @@ final class RandomCluster {
   /** Longer than the interval between two reconciles of an idle cluster. */
   private static final Duration FILL_TIME = Duration.ofSeconds(70);
 
-  /** Low, so that the few partitions of the model never take one node to stop-writes. */
+  /**
+   * The eviction threshold. It is low, so that no node reaches stop-writes although the model's few
+   * partitions are spread unevenly.
+   */
   private static final int EVICT_USED_PERCENT = 12;
 
-  /** So many that the records which the client adds later hardly change the usage. */
+  /** The record count. It is so high that the client's later records hardly change the usage. */
   private static final int EVICTABLE_RECORDS = 1_200;
 
-  /** Like 50 % of storage that stops writes at 70 %. The limit is low so that it can be raised. */
+  /**
+   * The usage of a half-full cluster. 15% with a stop-writes limit of 21% is equivalent to 50% with
+   * a limit of 70%. The limit is low so that a run can raise it.
+   */
   private static final int HALF_FULL_PERCENT = 15;
 
   private static final int LOW_LIMIT_PERCENT = 21;
@@ -78,7 +87,8 @@ final class RandomCluster {
         .dynamicConfig(flag("dynamic config", 0.3))
         .podManagement(flag("ordered", 0.3) ? "OrderedReady" : "Parallel");
     env.user().acceptLossOfOnlyReplica(true);
-    // Most reconciles during a change are polls, so these two make a run much cheaper.
+    // Most reconciles during a change are polls, so slow polls and fast termination make a run much
+    // cheaper.
     if (flag("slow polls", 0.75)) {
       env.operator().setPollInterval(SLOW_POLL_INTERVAL);
     }
@@ -127,7 +137,10 @@ final class RandomCluster {
     }
   }
 
-  /** Like {@link #create(HistoryLoad)}, with three nodes that can restart only under a hold. */
+  /**
+   * Like {@link #create(HistoryLoad)}, with three nodes that can restart only while migrations are
+   * held (paused).
+   */
   void createHalfFull(HistoryLoad load) {
     spec.size(3)
         .replicationFactor(2)
@@ -155,7 +168,10 @@ final class RandomCluster {
         "cluster", "half full", env.engine().seed().stream("half-full").happens(probability));
   }
 
-  /** Leaves the cutoff of an eviction that took the records with less than a day to live. */
+  /**
+   * In some runs, sets an eviction cutoff, as if the cluster had already evicted the records that
+   * expire within a day.
+   */
   private void chooseEarlierEviction() {
     boolean drawn = env.engine().seed().stream("earlier-eviction").happens(0.05);
     if (scheduler.flag("cluster", "has evicted", drawn)) {

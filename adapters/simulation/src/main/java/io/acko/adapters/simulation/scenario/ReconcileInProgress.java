@@ -5,7 +5,10 @@ import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.spec.ClusterKey;
 
-/** Tracks whether a reconcile is running. It cannot account for faults injected meanwhile. */
+/**
+ * Tracks whether a reconcile is running. A running reconcile cannot account for faults injected
+ * meanwhile.
+ */
 final class ReconcileInProgress implements OperatorListener {
   private final SimulatedOperator operator;
   private boolean deciding;

@@ -160,7 +160,10 @@ final class RevertWorkload {
     editAndRevert(scheduled, one -> one.size(size + more), one -> one.size(size));
   }
 
-  /** Loses no record, because every node runs, nothing migrates and no disruption is pending. */
+  /**
+   * Deletes a pod, but only if every node runs, nothing migrates and no disruption is pending. No
+   * record is therefore lost.
+   */
   private void loseOnePod(ScheduledAction scheduled, Consumer<StoredObject> also) {
     boolean quiet =
         env.user()

@@ -26,13 +26,17 @@ import java.util.stream.Stream;
 
 /**
  * Ordinary changes, one after the other, to a {@link ProductionCluster} in which nothing fails. If
- * one waits for room, the user follows the advice in the status, or else takes the change back.
+ * a change waits for capacity, the user follows the advice in the status. Without usable advice,
+ * the user reverts the change.
  */
 final class RoutineWorkload {
   private static final int CHANGES = 2;
   private static final long MAX_FILE_BYTES = 2L << 40;
 
-  /** One each for the edit itself, an eviction cutoff, a pod's absence and returned records. */
+  /**
+   * The most remedies that one change may need: one each for the edit itself, an eviction cutoff, a
+   * pod's absence and returned records.
+   */
   private static final int MAX_ADVICE = 4;
 
   private static final Duration TIMEOUT = Duration.ofHours(24);
@@ -41,7 +45,9 @@ final class RoutineWorkload {
   /** The default {@code nsup-period}, and the up to 75 s between reconciles of an idle cluster. */
   private static final Duration RECOUNT = Duration.ofSeconds(200);
 
-  /** Longer than the time after which another wait would be overdue. */
+  /**
+   * The duration of a long canary review. Another kind of wait would be overdue after this time.
+   */
   private static final Duration CANARY_REVIEW = Duration.ofMinutes(35);
 
   private static final Pattern APPROVAL = Pattern.compile("(acko.io/approve-canary)=(\\w+)");
@@ -130,7 +136,11 @@ final class RoutineWorkload {
     };
   }
 
-  /** Memory can shrink to a half, and files can only grow. Each of 8 stripes has whole blocks. */
+  /**
+   * Returns a new storage size. A {@code percent} of 20 gives 120% of the current size for files,
+   * which can only grow, and 70% for memory. The size is rounded up, so that each of the 8 memory
+   * stripes has whole blocks.
+   */
   private long resizedBytes(int percent) {
     long step = 64L << 20;
     long bytes = sizing.get(Setting.STORAGE_BYTES) * (percent + (spec.hasPvcs() ? 100 : 50)) / 100;
@@ -149,7 +159,9 @@ final class RoutineWorkload {
     };
   }
 
-  /** The preference chooses among the alternatives of an advice. */
+  /**
+   * Makes a change. If the status suggests several remedies, {@code preference} selects the remedy.
+   */
   private void make(Change change, UnaryOperator<Sizing> edit, int preference) {
     Sizing before = sizing;
     String formerImage = image();

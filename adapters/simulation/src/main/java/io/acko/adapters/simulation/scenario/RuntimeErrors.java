@@ -84,7 +84,8 @@ final class RuntimeErrors {
       }
       case UNPULLABLE_IMAGE -> editFor(span, spec::registry, StoredObject.EMPTY_REGISTRY);
       case UNPULLABLE_SIDECAR -> {
-        // A member that is lost behind an unready pod is not recreated without the user's help.
+        // With OrderedReady, a lost pod is not recreated while a pod with a lower ordinal is
+        // unready, so the user would have to help.
         if (!spec.isOrdered()) {
           editFor(span, spec::sidecar, StoredObject.EMPTY_REGISTRY + "x:1");
         }
@@ -105,7 +106,10 @@ final class RuntimeErrors {
     }
   }
 
-  /** A Service is also deleted, because few changes would write it. */
+  /**
+   * Fails the writes of one random object. If the object is a Service, also deletes it, because
+   * otherwise few changes would write it.
+   */
   private void failOneObject(ScheduledAction scheduled, Duration span) {
     List<ObjectKey> objects =
         Stream.of(Kinds.SERVICE, ObjectKind.CONFIG_MAP.kind(), Kinds.STATEFUL_SET)

@@ -163,7 +163,7 @@ public record Scenario(
               true;
           default -> false;
         };
-    // The crash sweeps inject their faults into single changes with a setup hook.
+    // Crash-point tests use a setup hook to inject their faults into a single change.
     boolean mayBeHooked = profile != Profile.ROUTINE && !setupHook.equals(SetupHook.NONE);
     return !injectsFaults
         && !mayBeHooked
@@ -189,7 +189,7 @@ public record Scenario(
     REVERTS,
     /** A mistake in any field, which is reverted or corrected. */
     MISTAKES,
-    /** A valid change meets a policy, quota or webhook, which is later lifted. */
+    /** A policy, quota or webhook may block a valid change, and is later removed. */
     POLICIES,
 
     /** Refill restarts on PVCs under faults, with client writes, deletes and truncations. */

@@ -65,7 +65,7 @@ public final class SimulatedUser {
               .put("spec", specBuilder.build())
               .build();
       must(store.create(StoreWriter.USER, at, whole));
-      // A single node in memory cannot be restarted otherwise.
+      // A single node with data in memory can be restarted only with consent to the data loss.
       approvals.allowEveryChange(specBuilder.size() == 1 ? List.of("test") : List.of());
     } else {
       edit(whole -> whole.with("spec", specBuilder.build()));
@@ -76,7 +76,10 @@ public final class SimulatedUser {
     }
   }
 
-  /** Sets whether, once a spec has had one replica, the user accepts every data loss on request. */
+  /**
+   * Sets whether the user consents to a data loss whenever the operator requests consent. This
+   * applies only after a spec has had a single replica.
+   */
   void acceptLossOfOnlyReplica(boolean accepts) {
     acceptsLossOfOnlyReplica = accepts;
   }

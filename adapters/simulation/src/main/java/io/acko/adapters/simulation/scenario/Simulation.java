@@ -118,7 +118,7 @@ public final class Simulation implements OperatorListener {
     stopFaults();
     load.stopTruncating();
     env.engine().run(RECONCILE_TIME);
-    // The deadline includes the breaker's delay, so that has to be in the status first.
+    // The deadline includes the breaker's delay, so that delay must be in the status first.
     env.engine()
         .runUntil(() -> !statusWriteFailed || oracles.convergence().isConverged(), SETTLING);
     oracles.convergence().requireWithin(ConvergenceDeadline.of(env));
@@ -211,8 +211,8 @@ public final class Simulation implements OperatorListener {
   }
 
   /**
-   * The first records of the client, the end of an eviction and the usage after a migration are
-   * reported with a delay.
+   * Returns whether the status has yet to report something. The client's first records, the end of
+   * a record eviction and the usage after a migration are reported with a delay.
    */
   private boolean hasReportDue() {
     ClusterStatus status =

@@ -228,7 +228,7 @@ public final class SpecBuilder {
     return this;
   }
 
-  /** Resolves conflicts as a cluster from ACKO does. */
+  /** Resolves conflicts as a cluster from the Go operator does. */
   SpecBuilder conflictsByGeneration() {
     byGeneration = true;
     return this;
@@ -327,7 +327,7 @@ public final class SpecBuilder {
     return this;
   }
 
-  /** Replaces the operation. Without pods, it applies to all. */
+  /** Replaces the operation. If no pod is given, the operation applies to all pods. */
   public SpecBuilder operation(String kind, String id, String... pods) {
     operations =
         JsonArray.of(

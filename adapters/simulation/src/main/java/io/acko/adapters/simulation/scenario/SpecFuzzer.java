@@ -141,7 +141,10 @@ final class SpecFuzzer {
     }
   }
 
-  /** A cluster recreated from the edited template could get irreversible values. */
+  /**
+   * Restores the initial template. Otherwise a recreated cluster could get irreversible values from
+   * the edited template.
+   */
   private void restoreTemplate() {
     if (!template.equals(baselineTemplate)) {
       template = baselineTemplate;
@@ -238,7 +241,10 @@ final class SpecFuzzer {
     }
   }
 
-  /** Waits until the cluster exists, so that no immutable value is taken from the template. */
+  /**
+   * Requests a template resync, but only once the operator has applied a spec, so that no immutable
+   * value is taken from the template.
+   */
   private void resync() {
     if (initialSpec.template().isPresent() && isApplied()) {
       fixtures.annotate(TemplateResolver.RESYNC, "true");

@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A second accident, while the operator cannot apply an edit of the spec: the user deletes a
- * StatefulSet or scales it down.
+ * Simulates a second user mistake. While the operator cannot apply an edit of the spec, the user
+ * deletes a StatefulSet or scales it down.
  */
 final class StatefulSetRemoval {
 

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A user who reads a status that no longer changes and carries out the action that its text names.
- * If it names none, or one that does not help, the cluster does not converge.
+ * Simulates a user who waits until the status stops changing, and then follows the advice in it. If
+ * the status gives no advice, or advice that does not help, the cluster does not converge.
  */
 final class StatusFollower {
   private static final Duration READ_INTERVAL = Duration.ofMinutes(2);
@@ -101,9 +101,14 @@ final class StatusFollower {
   }
 
   /**
-   * A disk that was filled to the threshold keeps the records that were removed since. The advice
-   * is also justified once the run has made all records small, because the servers then report the
-   * same figures as after a large truncation.
+   * Returns the threshold that the status advises, if the advice is justified. There are two cases:
+   *
+   * <ul>
+   *   <li>A disk was once filled to the threshold, and still holds the records that were removed
+   *       since.
+   *   <li>The run has made all records small, so the servers report the same figures as after a
+   *       large truncation.
+   * </ul>
    */
   private Optional<Long> advisedThreshold() {
     if (!wasAtThreshold && recordBytes() >= largestRecordBytes) {
@@ -175,7 +180,10 @@ final class StatusFollower {
     }
   }
 
-  /** A node for a pod that the spec no longer has is not an acceptable remedy. */
+  /**
+   * Returns whether the pod is in the spec. Adding a Kubernetes node for any other pod is not an
+   * acceptable remedy.
+   */
   private boolean isDesired(String pod) {
     ClusterSpec spec = ClusterSpec.read(env.user().spec().build());
     ObjectNames names = new ObjectNames(SimulationEnvironment.CLUSTER);

@@ -11,10 +11,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Edits that are safe only in some states. The user changes the storage, may ask for hibernation
- * before that has finished, and makes a second edit, which must wait for the resume. The operator
- * has to refuse it or keep every record. The user takes back what is refused, and never accepts a
- * loss.
+ * Makes edits that are safe only in some states. The user changes the storage, and may request
+ * hibernation before that change has finished. The user then makes a second edit, which must wait
+ * until the cluster resumes. The operator must either refuse that edit or keep every record. The
+ * user reverts refused edits, and never accepts a data loss.
  */
 final class StorageEditWorkload {
   private static final long SIZE_STEP_BYTES = 512L << 20;

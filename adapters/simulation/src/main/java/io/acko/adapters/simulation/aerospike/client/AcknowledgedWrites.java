@@ -10,8 +10,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The history of one client, reduced to what each key may hold: the result of its last acknowledged
- * write or delete, or that of a later operation whose outcome is in doubt.
+ * Tracks which values each key of one client may have. A key may have the result of its last
+ * acknowledged write or delete. It may also have the result of a later operation whose outcome is
+ * in doubt.
  */
 public final class AcknowledgedWrites {
   private final Map<String, Account> accounts = new TreeMap<>();
@@ -54,7 +55,9 @@ public final class AcknowledgedWrites {
     }
   }
 
-  /** Stops checking a key until its next acknowledged operation, as after its TTL has ended. */
+  /**
+   * Stops checking a key until its next acknowledged operation, for example because its TTL ends.
+   */
   public void forget(String key) {
     accounts.remove(key);
   }

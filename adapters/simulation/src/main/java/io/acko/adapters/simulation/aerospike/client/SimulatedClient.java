@@ -35,7 +35,7 @@ public final class SimulatedClient {
   }
 
   /**
-   * Writes a record with a TTL, or without one if it is zero. Call {@link #forget} before it ends.
+   * Writes a record with a TTL. Zero means no TTL. Call {@link #forget} before the record expires.
    */
   public Write write(String key, String value, long now, Duration ttl) {
     Write outcome =
@@ -86,7 +86,8 @@ public final class SimulatedClient {
   }
 
   /**
-   * Returns the keys that must exist, and of which one node has a value that the history allows.
+   * Returns the keys for which this node has a value that the client's history allows. Leaves out
+   * the keys that may have been deleted.
    */
   public List<String> currentIn(NodeNamespace data) {
     return audit(

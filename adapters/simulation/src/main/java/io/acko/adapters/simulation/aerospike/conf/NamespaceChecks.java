@@ -57,7 +57,10 @@ final class NamespaceChecks {
         "can't configure 'flush-size' if not using storage backing");
   }
 
-  /** The total storage divided by twice the replication factor must not exceed 640 GiB. */
+  /**
+   * Checks the storage limit: the total storage divided by twice the replication factor must not
+   * exceed 640 GiB. With a replication factor of 2, for example, the limit is 2,560 GiB.
+   */
   static void limit(List<ConfBlock> namespaces) throws ConfRejectedException {
     BigInteger sum = BigInteger.ZERO;
     for (ConfBlock namespace : namespaces) {

@@ -7,11 +7,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The millions of records that fill a production namespace. They are counted, not stored, and are
- * spread over 4,096 partitions however few the model migrates.
+ * Represents the millions of records that fill a production namespace. The model only counts these
+ * records and does not store them. They are always spread over 4,096 partitions, even if the model
+ * migrates fewer partitions.
  *
- * <p>They cannot be read, and a failure does not lose them, so they suit only runs without faults.
- * What one node evicts counts as evicted everywhere.
+ * <p>Clients cannot read these records, and a failure does not lose them, so they suit only runs
+ * without faults. When one node evicts records, they count as evicted on all nodes.
  */
 public final class BulkRecords {
   /** The partitions of a real namespace. */
@@ -54,7 +55,10 @@ public final class BulkRecords {
     return profile.permanent() + profile.expiring() + returned - evicted;
   }
 
-  /** Returns the records per partition that a cold start without a cutoff would bring back. */
+  /**
+   * Returns the evicted records per partition that are still on disk. A cold start loads them again
+   * if the server has no eviction cutoff.
+   */
   public long dead() {
     return profile.dead() - returned;
   }
@@ -68,7 +72,10 @@ public final class BulkRecords {
     return live() > profile.permanent();
   }
 
-  /** Returns the expiration time, in milliseconds, that evicts this many thousandths more. */
+  /**
+   * Returns the eviction cutoff, in milliseconds, that evicts a share of the remaining records with
+   * a TTL. For example, 5 thousandths evict 0.5% of these records.
+   */
   public long cutoffFor(long thousandths) {
     long records = evicted + Math.ceilDiv((profile.expiring() - evicted) * thousandths, 1_000);
     return profile.firstExpiration().toEpochMilli()

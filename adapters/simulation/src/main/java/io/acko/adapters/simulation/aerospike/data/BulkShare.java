@@ -19,7 +19,8 @@ public final class BulkShare {
   }
 
   /**
-   * Gives a member of a stable cluster its part at once, with the traces of an earlier eviction.
+   * Gives a member of a stable cluster its records immediately, without migrations. This includes
+   * the records that an earlier eviction left on disk.
    */
   public void fill(BulkRecords records) {
     bulk = records;
@@ -57,7 +58,10 @@ public final class BulkShare {
     return records() * bulk.profile().permanent() / Math.max(1, bulk.live());
   }
 
-  /** Each record has one acting master also during migrations. */
+  /**
+   * Returns the records for which this node is the acting master. Each record has one acting
+   * master, even during migrations.
+   */
   long masters() {
     PartitionTable table = owner.partitionTable();
     if (table == null || bulk.live() == 0 || table.progress() >= 1) {

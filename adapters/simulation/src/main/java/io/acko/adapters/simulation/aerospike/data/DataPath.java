@@ -174,8 +174,9 @@ public final class DataPath {
   }
 
   /**
-   * The two sides of a network partition rebalance at different times. A node that has done so is
-   * unreachable for the other side, whose partition table still lists it.
+   * Returns whether a member is running and has the same partition table as the client's node. The
+   * two sides of a network partition rebalance at different times, so a table can still list a node
+   * that has already rebalanced and is unreachable.
    */
   private boolean answers(NodeNamespace member) {
     return member.node().isRunning() && member.partitionTable() == asked.partitionTable();
@@ -229,7 +230,10 @@ public final class DataPath {
     record Rejected(int code) implements Write {}
   }
 
-  /** The outcome of an update, with the master's bins. They are equal if nothing was written. */
+  /**
+   * The outcome of an update, with the master's bins before and after it. If nothing was written,
+   * {@code before} equals {@code after}.
+   */
   public record Update(Write outcome, Bins before, Bins after) {}
 
   /** The outcome of a read. */

@@ -15,8 +15,8 @@ public final class Digest160 {
   private static final byte STRING = 3;
 
   /**
-   * Oracles read the same few keys after every change. A slot keeps the last key that used it. The
-   * entries are immutable, so concurrent runs need no lock.
+   * A cache, because oracles read the same few keys after every change. A slot keeps the last key
+   * that used it. The entries are immutable, so concurrent runs need no lock.
    */
   private static final @Nullable Placement[] RECENT = new Placement[1 << 14];
 

@@ -2,7 +2,7 @@ package io.acko.adapters.simulation.aerospike.data;
 
 import java.util.Comparator;
 
-/** The transfer of one partition between two nodes, ordered as senders process them. */
+/** The transfer of one partition between two nodes. Migrations sort in the order of sending. */
 record Migration(
     Partition partition,
     NodeNamespace from,

@@ -24,7 +24,10 @@ public record MigrationRate(long microsPerPartition, long microsPerRecord) {
     return new MigrationRate(0, 0);
   }
 
-  /** Threads slow each other down: four were about three times as fast as one. */
+  /**
+   * Returns the time to migrate one partition. Concurrent threads slow each other down: in
+   * measurements, four threads were about three times as fast as one.
+   */
   long micros(int records, long sleepMillis, int busyThreads) {
     if (microsPerPartition == 0) {
       return 0;

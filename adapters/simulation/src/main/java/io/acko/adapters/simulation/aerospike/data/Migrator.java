@@ -70,7 +70,10 @@ public final class Migrator {
     return member.node().isRunning() && !hasOtherKey(member);
   }
 
-  /** An isolated node can form its own cluster before this one notices, and then ignores it. */
+  /**
+   * Returns whether a member now belongs to another cluster. An isolated node can form its own
+   * cluster before the old cluster notices, and then ignores the old cluster.
+   */
   private boolean hasOtherKey(NodeNamespace member) {
     return member.node().isRunning() && !ownTables.contains(member.partitionTable());
   }

@@ -45,7 +45,8 @@ public final class NodeNamespace {
 
   /**
    * Loads the data of a previous process, including deleted and truncated records, because every
-   * start of Community Edition is a cold start. Its partition versions are no longer trusted.
+   * start of Community Edition is a cold start. The loaded partition versions are no longer
+   * trusted.
    *
    * @param evictionCutoff records that expire by this time are skipped, whenever they were written
    */
@@ -107,7 +108,7 @@ public final class NodeNamespace {
     return ttlHistogram;
   }
 
-  /** Returns whether the histogram has the records without a TTL, to within 1%. */
+  /** Returns whether the histogram's count of records without a TTL is accurate to within 1%. */
   public boolean hasCurrentTtlHistogram() {
     long records = withoutTtl();
     return ttlHistogram.isPresent()
@@ -132,14 +133,15 @@ public final class NodeNamespace {
             .count();
   }
 
-  /** Leaves the gaps of many random updates between the records that the node has now. */
+  /** Marks the node's current records as fragmented, as they would be after many random updates. */
   public void fragment() {
     overwritten = objects().all();
   }
 
   /**
-   * Returns up to how many records lie in blocks with gaps. A cold start keeps the gaps. Further
-   * records arrive by migration and fill new blocks, and are the first to leave again.
+   * Returns the maximum number of records that lie in fragmented blocks. A cold start does not
+   * remove the fragmentation. Additional records arrive by migration and fill new blocks. They are
+   * also the first records to leave the node.
    */
   public long overwritten() {
     return overwritten;

@@ -6,7 +6,7 @@ import java.util.Locale;
  * The version of a partition replica, as in server 8.1.2.
  *
  * @param key the cluster key of its last rebalance
- * @param family its history among divergent ones, or 15 if unique
+ * @param family a number shared by replicas with the same history, or 15 if the history is unique
  * @param subset whether it may lack records
  * @param evade whether it was created empty and never filled
  */

@@ -38,8 +38,14 @@ record PartitionVersions(List<@Nullable PartitionVersion> before) {
   }
 
   /**
-   * Returns one node per other full family, and the subsets of families without a full replica. A
-   * replica that was never filled counts too, because it has received writes.
+   * Returns the nodes that may have writes which the acting master lacks. A family is a group of
+   * replicas with the same history. The result contains:
+   *
+   * <ul>
+   *   <li>one full replica of each family other than the acting master's family;
+   *   <li>every partial replica (subset) whose family has no full replica. A replica that was never
+   *       filled counts too, because it has received writes.
+   * </ul>
    */
   List<Integer> duplicates(int working) {
     List<Integer> found = new ArrayList<>();
@@ -72,7 +78,10 @@ record PartitionVersions(List<@Nullable PartitionVersion> before) {
     return some.stream().anyMatch(version::isKin);
   }
 
-  /** Returns all replicas if versions diverge, otherwise those that lack a full copy. */
+  /**
+   * Returns the replicas that must receive a migration: all replicas if the versions diverge, and
+   * otherwise the replicas without a full copy.
+   */
   List<Integer> immigrators(int working, boolean differing, int places) {
     List<Integer> found = new ArrayList<>();
     for (int n = 0; n < places; n++) {

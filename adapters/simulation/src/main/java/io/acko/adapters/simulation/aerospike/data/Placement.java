@@ -51,7 +51,8 @@ public final class Placement {
   }
 
   /**
-   * Returns the fullest node's share of the partitions, relative to the mean; 1 without paired IDs.
+   * Returns the partition count of the fullest node divided by the mean, such as 1.5 for 50% above
+   * the mean. Returns 1 unless two node IDs are paired, which means that they have the same hash.
    */
   public double imbalance(int replicas) {
     if (Arrays.stream(nodeHashes).distinct().count() == nodeHashes.length) {

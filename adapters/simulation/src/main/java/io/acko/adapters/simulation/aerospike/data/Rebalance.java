@@ -62,7 +62,7 @@ final class Rebalance {
     partition.working(partition.finalMaster());
     for (NodeNamespace nodeNamespace : partition.sequence()) {
       if (!nodeNamespace.node().isRunning()) {
-        continue; // Its stored data belongs to the next process.
+        continue; // The data of a stopped node belongs to its next process.
       }
       if (partition.isReplica(nodeNamespace)) {
         boolean master = nodeNamespace == partition.finalMaster();
@@ -91,7 +91,7 @@ final class Rebalance {
   private int familyOf(PartitionVersion old) {
     for (int family = 0; family < families.size(); family++) {
       if (families.get(family).isKin(old)) {
-        // Two subsets without a full parent can each have writes that the other lacks.
+        // Two partial replicas of the same family can each have writes that the other lacks.
         return families.get(family).subset()
             ? PartitionVersion.UNIQUE
             : Math.min(family, LAST_SHARED_FAMILY);

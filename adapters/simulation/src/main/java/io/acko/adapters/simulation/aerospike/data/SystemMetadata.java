@@ -12,8 +12,8 @@ import java.util.function.ObjLongConsumer;
 /**
  * The content of one node's {@code smd} directory.
  *
- * <p>Nodes that form a cluster merge it, and the latest change of each item wins. A removed item is
- * kept without a value, so unlike a deleted record it does not return.
+ * <p>Nodes that form a cluster merge their metadata, and the latest change of each item wins. A
+ * removed item is kept without a value, so unlike a deleted record it does not return.
  */
 public final class SystemMetadata {
   /** Truncation marks count milliseconds from this instant. */
@@ -53,7 +53,10 @@ public final class SystemMetadata {
     List.copyOf(other.items).forEach(this::accept);
   }
 
-  /** Sets the process that is told the key and the number in each new item, 0 if it is removed. */
+  /**
+   * Sets the callback for a module's changes. The callback receives the key and the numeric value
+   * of each changed item. The value of a removed item is 0.
+   */
   public void onChange(Module module, ObjLongConsumer<String> process) {
     processes.put(module, process);
   }

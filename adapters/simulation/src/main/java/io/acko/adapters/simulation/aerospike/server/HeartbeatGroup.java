@@ -131,7 +131,10 @@ final class HeartbeatGroup {
     return "ok";
   }
 
-  /** Reforms even a stalled cluster after two seconds. On the principal it has no effect. */
+  /**
+   * Makes a server rejoin, which reforms the cluster after two seconds, even if the cluster is
+   * stalled. Has no effect if the server is the principal.
+   */
   void rejoin(Server server) {
     if (cluster != null && cluster.principal() != server) {
       passing.add(cluster);
@@ -203,7 +206,10 @@ final class HeartbeatGroup {
     }
   }
 
-  /** Only the principal's value can prevent a cluster ({@code clustering.c:4667}). */
+  /**
+   * Only the principal's {@code min-cluster-size} can prevent a cluster from forming ({@code
+   * clustering.c:4667}).
+   */
   private static boolean tooFew(List<Server> servers) {
     return !servers.isEmpty() && servers.getFirst().minClusterSize() > servers.size();
   }

@@ -50,7 +50,7 @@ public final class Mesh {
     return List.copyOf(running);
   }
 
-  /** Returns the data of the running servers and the data that stopped ones left on a volume. */
+  /** Returns the data of the running servers and the data that stopped servers left on a volume. */
   public List<NodeNamespace> data() {
     return Stream.concat(
             running.stream().flatMap(server -> server.namespaces().stream()),
@@ -148,8 +148,13 @@ public final class Mesh {
   }
 
   /**
-   * Returns whether a server passes the readiness probe for the first time: it has no migration
-   * left or holds migrations, and its cluster has a majority of the servers that listen.
+   * Returns whether a newly started server passes the readiness probe. The conditions are:
+   *
+   * <ul>
+   *   <li>The server is listening and allows migrations.
+   *   <li>The server has no migrations left, or it holds (pauses) migrations.
+   *   <li>Its cluster contains a majority of the listening servers.
+   * </ul>
    */
   public boolean hasJoined(Server server) {
     ClusterView view = server.clusterView();

@@ -14,9 +14,9 @@ import java.util.function.ToDoubleFunction;
 /**
  * Expires and evicts the records of one namespace on one server, once per {@code nsup-period}.
  *
- * <p>At a threshold, a node chooses an expiration time, and all nodes of its cluster evict the
- * records up to it. That cutoff is system metadata, so a node that joins later applies it too
- * (server 8.1.2). Records without a TTL are never evicted.
+ * <p>When a node reaches an eviction threshold, it chooses a cutoff time. All nodes of its cluster
+ * then evict the records that expire by that time. The cutoff is system metadata, so a node that
+ * joins later applies it too (server 8.1.2). Records without a TTL are never evicted.
  */
 final class NamespaceSupervisor {
   /** How often a disabled supervisor looks for a dynamic change of its period. */
@@ -86,8 +86,9 @@ final class NamespaceSupervisor {
   }
 
   /**
-   * Without bulk records, uses the mean, because 4,096 partitions are spread far more evenly than
-   * the model's few.
+   * Returns whether the usage has reached an eviction threshold. Without bulk records, the check is
+   * based on the mean usage of the nodes. The model's few partitions are spread far less evenly
+   * than the 4,096 partitions of a real cluster.
    */
   private boolean hasReached(
       String threshold, ToDoubleFunction<StorageUsage> percent, List<NodeNamespace> members) {

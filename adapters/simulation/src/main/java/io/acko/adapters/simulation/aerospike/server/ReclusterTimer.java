@@ -2,7 +2,7 @@ package io.acko.adapters.simulation.aerospike.server;
 
 import io.acko.adapters.simulation.aerospike.data.TimerQueue;
 
-/** Schedules the principal's next decision. Events can postpone it but not advance it. */
+/** Schedules the principal's next decision. Events can make the decision later, but not earlier. */
 final class ReclusterTimer {
   private final TimerQueue time;
   private final Runnable decision;

@@ -295,8 +295,8 @@ public final class Server implements MigrationNode {
   }
 
   /**
-   * Returns whether the nodes exchange heartbeats, which needs the same cluster name and a seed or
-   * a shared discovery group.
+   * Returns whether the nodes exchange heartbeats. They must have the same cluster name, and must
+   * find each other through a seed or a shared discovery group.
    */
   boolean receivesHeartbeatsOf(Server other) {
     return !cutOff && !other.cutOff && clusterName().equals(other.clusterName()) && isPeerOf(other);

@@ -4,8 +4,8 @@ package io.acko.adapters.simulation.aerospike.server;
  * How records of one size fill the write blocks of a server (8.1.2, drv_ssd.c and drv_mem.c). A
  * block always has 8 MiB; {@code flush-size} only decides in which pieces it is written.
  *
- * @param recordBytes the stored size of a record. One that is larger than a block stands for many
- *     small records.
+ * @param recordBytes the stored size of a record. A record that is larger than a block stands for
+ *     many small records.
  * @param defragPercent {@code defrag-lwm-pct}: a block with less live data is rewritten and freed
  */
 public record WriteBlocks(long recordBytes, long defragPercent) {

@@ -66,8 +66,8 @@ public enum StandardScenario {
    */
   public int estimatedFill(InputCluster cluster) {
     int pods = effectiveSpec(cluster).get("size").flatMap(JsonValue::asInteger).orElse(1);
-    // The operator holds migrations for a planned stop, and each of two pods has all records
-    // anyway.
+    // The other pods need extra room only after a lost machine, because a planned stop pauses
+    // migrations. With only two pods, each pod already has all records.
     boolean othersTakeOver = this == LOST_MACHINE && pods > 2;
     return othersTakeOver ? WRITABLE_PERCENT * (pods - 1) / pods : WRITABLE_PERCENT;
   }

@@ -4,8 +4,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The valid edits whose effect a revert cannot undo. Every other mistake must cost nothing. {@code
- * testing.md} has the same list.
+ * The valid edits whose effect a revert cannot undo. Every other mistake must be fully reversible.
+ * {@code testing.md} has the same list.
  */
 public enum IrreversibleEdit {
   /** Settings that make the server drop records, or that consent to a loss. Never drawn. */
@@ -30,8 +30,8 @@ public enum IrreversibleEdit {
 
   /**
    * A removed pod leaves a PVC with stale data, which the user deletes before the pod returns. With
-   * one replica, an added pod takes the only copy of some records, so the user raises the factor
-   * first.
+   * one replica, an added pod takes the only copy of some records, so the user raises the
+   * replication factor first.
    */
   OTHER_PODS("\\.size =|rackConfig(\\.racks(\\[\\d]\\.id)?)? =");
 

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Provides mistakes in every field of the CRD schema and in every server parameter, and the
- * plausible ones that {@code field-values.yaml} lists.
+ * Provides mistakes for every field of the CRD schema and for every server parameter. Also provides
+ * the realistic mistakes that {@code field-values.yaml} lists.
  */
 public final class Mistakes {
   private static final String CONFIG = "spec.aerospikeConfig.";
@@ -42,8 +42,9 @@ public final class Mistakes {
   private final List<Mistake> ofParameters = ofParameters();
 
   /**
-   * Draws a mistake that matches the schema. Half come from the list. Those that validation rejects
-   * all take the same path, so they are drawn less often.
+   * Draws a mistake that the CRD schema allows. Half of the draws use the list in {@code
+   * field-values.yaml}. Mistakes that validation rejects are drawn less often, because the operator
+   * handles them all in the same way.
    */
   public Mistake draw(RandomStream random) {
     List<Mistake> group =
@@ -131,7 +132,7 @@ public final class Mistakes {
     List<Mistake> all = new ArrayList<>();
     for (Parameter parameter : ParameterTable.MEASURED.all()) {
       if (parameter.name().equals("allow-unsafe-lua")) {
-        continue; // The image of the initial specs is too old for it, so it would reach no server.
+        continue; // The image of the initial specs is too old for this parameter.
       }
       String context = parameter.context();
       InitialSpec spec = fieldValues.initialSpec(context.endsWith("device") ? "storage" : "plain");
@@ -143,7 +144,7 @@ public final class Mistakes {
     return all;
   }
 
-  /** Returns the place of a context in the spec, unless it is an item of a further list. */
+  /** Returns the path of a configuration context in the spec; empty for sets and log sinks. */
   private static Optional<String> section(String context) {
     return switch (context) {
       case "namespace" -> Optional.of("namespaces[0]");

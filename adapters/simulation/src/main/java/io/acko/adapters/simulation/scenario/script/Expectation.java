@@ -1,6 +1,8 @@
 package io.acko.adapters.simulation.scenario.script;
 
-/** A value that the demo checks, so that it fails if the operator contradicts its headings. */
+/**
+ * A value that the demo checks. The demo fails if the operator does not behave as its text claims.
+ */
 public record Expectation(Subject subject, String expected) {
   /** What an expectation is about. */
   public enum Subject {

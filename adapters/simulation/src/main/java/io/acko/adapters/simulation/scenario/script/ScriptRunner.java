@@ -100,7 +100,7 @@ public final class ScriptRunner {
       keepStartingEvictions();
       engine.run(USAGE_OBSERVED);
     }
-    // Messages give times in whole seconds, which match the timeline only if it starts on one.
+    // Start the timeline on a whole second, so that it matches the times in messages.
     Instant nextSecond = engine.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
     engine.run(Duration.between(engine.now(), nextSecond));
     recorder.restart();
@@ -116,8 +116,9 @@ public final class ScriptRunner {
   }
 
   /**
-   * A real server's cycle can fall at any moment of an event. A run must not pass only because it
-   * is shorter than {@code nsup-period}.
+   * Starts due record evictions without waiting for {@code nsup-period}. On a real server, the
+   * eviction cycle can run at any moment, so a run must not pass merely because it is shorter than
+   * that period.
    */
   private void keepStartingEvictions() {
     env.aerospike().mesh().startDueEvictions();

@@ -88,7 +88,8 @@ public final class ScriptedNodes {
   private void evict(StoredObject pod, Set<String> rejected) {
     String name = pod.key().name();
     env.engine().addTrace("drain", "evicts", name);
-    // The oracles judge the PDB by a drain. Without a PDB, an eviction is a plain deletion.
+    // The oracles check the PDB at each write by a drain. Without a PDB, the eviction is therefore
+    // recorded as a plain deletion by the user.
     boolean hasPdb =
         !env.kubernetes().store().list(ObjectKind.POD_DISRUPTION_BUDGET.kind()).isEmpty();
     if (evictions.evict(

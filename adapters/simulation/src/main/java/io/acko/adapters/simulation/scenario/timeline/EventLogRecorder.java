@@ -72,7 +72,7 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
     }
     Attempt attempt = new Attempt(engine.clock().elapsed(), kind(decision, result.get()), failed);
     if (attempt.kind() == Attempt.Kind.TRIAL) {
-      // The status is written after the trial, so it never showed this state.
+      // The status is written after the trial, so it never showed the half-open breaker.
       entries.subList(entriesBeforeReconcile, entries.size()).replaceAll(Entry::duringTrial);
     }
     attempts.add(attempt);
@@ -172,7 +172,10 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
             ready));
   }
 
-  /** The status cannot give this number: a permanent failure raises its count to the threshold. */
+  /**
+   * Counts the consecutive failed attempts. The status cannot provide this number, because a
+   * permanent failure raises the status's count to the threshold.
+   */
   private int failedAttemptsInARow() {
     return (int) attempts.reversed().stream().takeWhile(Attempt::failed).count();
   }
