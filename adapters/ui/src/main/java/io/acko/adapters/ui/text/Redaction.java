@@ -50,13 +50,13 @@ public final class Redaction {
           Pattern.compile("(?<=://)[^/\\s:@\"]*:[^@\\s\"]+(?=@)"));
 
   /** Matches "pass" only as part of a name, because alone it is an ordinary word. */
-  private static final Pattern RECONCILE =
+  private static final Pattern PASS_IN_NAME =
       Pattern.compile("(?:(?i:[_.-]pass)|(?-i:(?<!BY)PASS))\\b");
 
   /** The suffix of a secret's name, as in {@code DB_PASSWORD}. */
   private static final String SECRET_SUFFIX =
       "(?:"
-          + RECONCILE.pattern()
+          + PASS_IN_NAME.pattern()
           + "|password|passwd|pwd|token|secret|credentials?|(?:api|access|private|secret|license)[-_]?key)";
 
   /** An option whose value is the next argument. */
@@ -147,7 +147,7 @@ public final class Redaction {
 
   private static boolean isSensitive(String name) {
     String plain = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
-    return (SENSITIVE.stream().anyMatch(plain::contains) || RECONCILE.matcher(name).find())
+    return (SENSITIVE.stream().anyMatch(plain::contains) || PASS_IN_NAME.matcher(name).find())
         && !plain.endsWith("name");
   }
 }
