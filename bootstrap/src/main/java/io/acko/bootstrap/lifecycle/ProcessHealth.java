@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
  * The liveness and readiness checks.
  *
  * <p>Liveness fails for problems that a restart fixes: stuck reconciles, a stuck webhook or a stale
- * watch. Liveness does not fail while the API server is unreachable.
+ * watch. An unreachable API server alone does not make liveness fail.
  *
  * <p>Readiness requires current caches, access to the Lease and, if the webhook is enabled, a
  * certificate. A replica does not have to be the leader to be ready.

@@ -8,8 +8,7 @@ import io.acko.domain.json.ApiEnum;
  * Also, only a good backup allows older backups to be deleted.
  */
 public enum BackupState implements ApiEnum {
-  GOOD(
-      "no loss of records was detected since the previous good backup, or the user has confirmed it"),
+  GOOD("it is the first backup, its data follows from a good backup, or the user has confirmed it"),
   KEPT("it is the last good backup from before the number of records dropped and then recovered"),
   SUPERSEDED(
       "a later backup was confirmed, or the number of records dropped in this backup and has since recovered"),

@@ -56,7 +56,8 @@ final class ClusterSimulation {
     Duration trafficPause = Duration.ofSeconds(1);
 
     /**
-     * Whether the test has backups. Cluster oracles would mistake their writes for a reconcile's.
+     * Whether the test has backups. The oracles of a cluster would attribute the writes for a
+     * backup to a reconcile of the cluster.
      */
     boolean hasBackups;
 

@@ -23,6 +23,7 @@ final class TimeAxis {
 
   /**
    * Long idle periods are compressed to 1/12 of the busy time, such as 5 minutes for a busy hour.
+   * They are never drawn shorter than {@link #NEVER_COMPRESSED}.
    */
   private static final int IDLE_DIVISOR = 12;
 

@@ -63,8 +63,8 @@ final class SwarmWorkload {
     SwarmFaults faults = new SwarmFaults(engine.seed(), scheduler);
     env.kubernetes().api().add(faults);
     EnvironmentFaults environmentFaults = new EnvironmentFaults(env, LENGTH.dividedBy(length));
-    // Half of the runs use only harmless faults. If servers failed all the time, an exemption could
-    // excuse almost any loss.
+    // In half of the runs, the environment has only harmless faults. If servers failed all the
+    // time, an exemption could excuse almost any loss.
     environmentFaults.begin(
         random.happens(0.5) || scheduler.isReplaying()
             ? List.of(EnvironmentFaults.FaultType.values())
