@@ -64,15 +64,15 @@ public enum Setting {
   STABILITY_WINDOW(
       "5s",
       "DURATION",
-      "how long the cluster must be stable before a pod is restarted or evicted, extended for"
-          + " a slow heartbeat; a safety delay:"
-          + " with a shorter one a failed node can go unnoticed, and data can be lost"),
+      "how long the cluster must be stable before a pod is restarted or evicted, "
+          + "extended for a slow heartbeat; with a shorter time, a failed Aerospike node "
+          + "can go unnoticed, and data can be lost"),
   SCALE_DOWN_DELAY(
       "15s",
       "DURATION",
-      "how long a smaller size must stay in the spec, with a stable cluster, if the size was raised"
-          + " in the last 10 minutes; a safety delay: with a shorter one two controllers that set the"
-          + " size can cause repeated scale-downs"),
+      "how long a scale-down waits, with a stable cluster, if the size was raised in "
+          + "the last 10 minutes; with a shorter delay, two controllers that both set the "
+          + "size can cause repeated scale-downs"),
   POLL_INTERVAL("1s", "DURATION", "usual time between reconciles of a cluster that is changing"),
   SHUTDOWN_GRACE_PERIOD("20s", "DURATION", "how long running reconciles may continue at shutdown"),
   LOG_FORMAT("auto", "auto|json|text", "log format; auto is text on a terminal and JSON otherwise"),

@@ -43,7 +43,9 @@ public final class ImportCommand extends CliCommand {
       names = "--size",
       paramLabel = "N",
       description =
-          "Number of pods (default: as in the YAML; else 1 for a single node with one replica, or at least 3).")
+          "Number of pods (default: the number in the YAML). If the input has no number, "
+              + "a single node with one replica gets 1 pod, and any other cluster gets at least "
+              + "3.")
   private Optional<Integer> size = Optional.empty();
 
   @Option(

@@ -70,7 +70,8 @@ final class ListBackupsCommand extends StoreCommand {
       names = "--confirm",
       paramLabel = "ID",
       description =
-          "First confirm that the data of this backup is right. Retention may then delete the earlier ones.")
+          "Before listing, mark this backup as good. Check its data first, because "
+              + "retention may then delete the earlier backups.")
   private Optional<String> confirm = Optional.empty();
 
   @Option(

@@ -51,7 +51,8 @@ public final class RestoreCommand extends StoreCommand {
       names = "--from",
       paramLabel = "URL",
       description = {
-        "A backup, or a store to use the cluster's last good backup:",
+        "URL of a backup or a store. From a store, the cluster's last good backup is "
+            + "restored. Forms:",
         URL_FORMS + "."
       })
   private Optional<String> from = Optional.empty();
@@ -60,7 +61,9 @@ public final class RestoreCommand extends StoreCommand {
       names = "--existing-records",
       paramLabel = "Fail|Keep|Overwrite",
       description =
-          "Fail (default) needs empty namespaces, Keep restores only missing records, and Overwrite also replaces those in the backup.")
+          "What to do if the cluster already has records. Fail (default) requires empty "
+              + "Aerospike namespaces. Keep restores only the missing records. Overwrite also "
+              + "replaces the cluster's records with their versions from the backup.")
   private RestoreSpec.ExistingRecords existingRecords = RestoreSpec.ExistingRecords.FAIL;
 
   @Option(

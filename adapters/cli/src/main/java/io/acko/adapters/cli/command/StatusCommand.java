@@ -26,7 +26,8 @@ public final class StatusCommand extends CliCommand {
       paramLabel = "NAME",
       arity = "0..1",
       description =
-          "Name of the AerospikeCluster. Without it, list those of all namespaces, or of -n, the worst first.")
+          "Name of the AerospikeCluster. Without NAME, list the clusters, the least "
+              + "healthy first. Use -n to list only one namespace.")
   private Optional<String> name = Optional.empty();
 
   @Mixin private ConnectionOptions connection = new ConnectionOptions();

@@ -35,7 +35,7 @@ enum Metric {
   COLD_RESTARTS(
       Kind.COUNTER,
       "acko_cold_restarts_total",
-      "Number of pods that the operator deleted or evicted"),
+      "Number of pods that the operator deleted or evicted to restart them"),
   DYNAMIC_CONFIG_UPDATES(
       Kind.COUNTER,
       "acko_dynamic_config_updates_total",
@@ -128,12 +128,13 @@ enum Metric {
   NAMESPACE_USED(
       Kind.GAUGE,
       "acko_namespace_used_ratio",
-      "Used part of an Aerospike namespace's storage on its fullest node, in steps of 0.05",
+      "Used fraction (0 to 1) of an Aerospike namespace's storage on its fullest "
+          + "node, in steps of 0.05",
       "aerospike_namespace"),
   NAMESPACE_LIMIT(
       Kind.GAUGE,
       "acko_namespace_limit_ratio",
-      "Used part of an Aerospike namespace's storage at which writes stop",
+      "Used fraction (0 to 1) of an Aerospike namespace's storage at which writes " + "stop",
       "aerospike_namespace"),
   LAST_BACKUP(
       Kind.GAUGE,

@@ -41,7 +41,8 @@ import picocli.CommandLine.Spec;
       "Without arguments, shows how the circuit breaker treats a permanent and a "
           + "transient failure, and an upgrade during a node drain.",
       "With a manifest as FILE, simulates an upgrade, a drain and a lost machine for "
-          + "each of its clusters, and prints the highest fill of the storage that survives each event.",
+          + "each of its clusters, and prints how full the storage can be for the cluster "
+          + "to survive each event.",
       "With --profile, runs a randomized test and lists its random choices. Add "
           + "--seeds to run many seeds on all cores, or --shrink to reduce a failing seed"
           + " to a minimal timeline and a regression test.",

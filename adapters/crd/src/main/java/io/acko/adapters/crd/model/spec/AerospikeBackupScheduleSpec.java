@@ -22,15 +22,17 @@ public record AerospikeBackupScheduleSpec(
     @JsonPropertyDescription("Cron expression with five fields, for example 0 2 * * *.") @Required
         @Nullable String schedule,
     @JsonPropertyDescription(
-            "IANA time zone of the schedule, for example Europe/Berlin. Defaults to UTC. A time"
-                + " that daylight saving skips gets no backup that day.")
+            "IANA time zone of the schedule, for example Europe/Berlin. Defaults to UTC. If "
+                + "a change to daylight saving time skips the scheduled time, there is no backup "
+                + "that day.")
         @Nullable String timeZone,
-    @JsonPropertyDescription("Whether the schedule neither creates nor deletes backups.")
+    @JsonPropertyDescription("If true, the schedule creates no backups and deletes no old backups.")
         @Nullable Boolean suspend,
     @JsonPropertyDescription(
-            "A backup of this schedule that exceeds either limit is deleted from the store "
-                + "after a newer one has completed. The newest is never deleted. By default all "
-                + "are kept.")
+            "When to delete the old backups of this schedule. After a new backup has "
+                + "completed, the backups that exceed maxCount or maxAgeDays are deleted from the "
+                + "store. The last good backup is never deleted. By default, all backups are "
+                + "kept.")
         @Nullable RetentionSpec retention,
     @JsonPropertyDescription("Settings of the Jobs for backups and retention.")
         @Nullable BackupJobSpec job) {}

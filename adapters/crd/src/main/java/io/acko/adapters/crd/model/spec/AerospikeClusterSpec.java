@@ -70,9 +70,9 @@ public record AerospikeClusterSpec(
                 + " can be expanded, but their storage class cannot change.")
         @Nullable StorageSpec storage,
     @JsonPropertyDescription(
-            "Racks, with one StatefulSet each. Racks only control pod scheduling; "
-                + "Community Edition does not place replicas by rack. If unset, the cluster has"
-                + " one rack with ID 0.")
+            "Racks, with one StatefulSet each. Racks control where the pods are scheduled. "
+                + "All replicas of a record can be in one rack, unless replicaPlacement is "
+                + "AcrossRacks. If unset, the cluster has one rack with ID 0.")
         @Nullable RackConfigSpec rackConfig,
     @JsonPropertyDescription(
             "Addresses that the Aerospike nodes advertise to clients and to each other. "
@@ -94,7 +94,10 @@ public record AerospikeClusterSpec(
             "Apply changes of dynamic parameters to the running Aerospike nodes without a"
                 + " restart. Defaults to false.")
         @Nullable Boolean enableDynamicConfigUpdate,
-    @JsonPropertyDescription("Maximum number of pods to restart at the same time. Defaults to 1.")
+    @JsonPropertyDescription(
+            "Maximum number of pods to restart at the same time. Defaults to 1. A batch of "
+                + "several pods must be smaller than the replication factor, so a higher value "
+                + "has no effect with two replicas.")
         @SchemaFrom(type = Integer.class)
         @Min(1)
         @Nullable Long rollingUpdateBatchSize,
@@ -104,8 +107,9 @@ public record AerospikeClusterSpec(
         @Nullable Boolean disablePDB,
     @JsonPropertyDescription(
             "Number or percentage of pods that the PDB allows to be evicted at the same "
-                + "time. Defaults to, and is capped at, the smallest replication factor minus 1"
-                + " (at least 1). The PDB allows no evictions while the cluster is unstable.")
+                + "time. The default is the smallest replication factor minus 1, but at least 1. "
+                + "A higher value is lowered to that default. The PDB allows no evictions while "
+                + "the cluster is unstable.")
         @SchemaFrom(type = IntOrString.class)
         @Nullable JsonNode maxUnavailable,
     @JsonPropertyDescription(
@@ -136,7 +140,8 @@ public record AerospikeClusterSpec(
     @JsonPropertyDescription(
             "AerospikeClusterTemplate that supplies the values of unset fields. The "
                 + "template is copied to status.templateSnapshot once; the "
-                + "acko.io/resync-template annotation copies it again. A cluster that has never run and cannot start follows a corrected template by itself.")
+                + "acko.io/resync-template annotation copies it again. If the cluster has never "
+                + "run and cannot start, a changed template is copied without the annotation.")
         @Nullable TemplateReferenceSpec templateRef,
     @JsonPropertyDescription("Values that override those of the template. Requires templateRef.")
         @Nullable AerospikeClusterTemplateSpec overrides,
@@ -152,6 +157,7 @@ public record AerospikeClusterSpec(
     @JsonPropertyDescription("Deletion protection, canary restarts and hibernation.")
         @Nullable LifecycleSpec lifecycle,
     @JsonPropertyDescription(
-            "Restore the newest complete backup into a new cluster, or start empty if there is "
-                + "none. The cluster is not Ready before that has ended.")
+            "Restore a backup when the cluster is created, by default its last good backup. "
+                + "If the store has no backup, the cluster starts empty. The cluster is not Ready "
+                + "until the restore has ended.")
         @Nullable BootstrapSpec bootstrap) {}

@@ -32,8 +32,8 @@ public record AerospikeRestoreSpec(
                 + "source.")
         @Nullable String backupName,
     @JsonPropertyDescription(
-            "The destination to which the backup was written, for when its AerospikeBackup "
-                + "no longer exists.")
+            "Where the backup is stored. Use this field instead of backupName if the "
+                + "AerospikeBackup no longer exists.")
         @ValidationRule(
             value = BackupLocationSpec.UNCHANGED,
             message =
@@ -44,11 +44,14 @@ public record AerospikeRestoreSpec(
                 + " the last good backup of the cluster.")
         @Nullable String backupId,
     @JsonPropertyDescription(
-            "Whether the restore completes without data if the source has no complete "
-                + "backup. An unreachable store is always a failure.")
+            "If true, the restore succeeds and restores nothing when the source has no "
+                + "complete backup. An unreachable store is always a failure.")
         @Nullable Boolean allowNoBackup,
     @JsonPropertyDescription(
-            "Fail (the default) needs empty namespaces. Keep restores only the missing records. Overwrite also replaces those with the same key. No record is deleted.")
+            "What to do if the cluster already has records. Fail (the default) requires "
+                + "empty Aerospike namespaces. Keep restores only the missing records. Overwrite "
+                + "also replaces the cluster's records with their versions from the backup. No "
+                + "record is deleted.")
         @Nullable String existingRecords,
     @JsonPropertyDescription("Aerospike namespaces to restore. Defaults to all in the backup.")
         @Nullable List<String> namespaces,

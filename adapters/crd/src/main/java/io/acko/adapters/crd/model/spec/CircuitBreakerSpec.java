@@ -37,24 +37,26 @@ record CircuitBreakerSpec(
         @Nullable Integer failureThreshold,
     @JsonPropertyDescription(
             "Retry delay after the first transient failure, for example 1s. It doubles "
-                + "after each further failure. A value below 1s is raised to that.")
+                + "after each further failure. A value below 1s is treated as 1s.")
         @Size(min = 2, max = 32)
         @Pattern(Durations.PATTERN)
         @Nullable String initialBackoff,
     @JsonPropertyDescription(
-            "Maximum retry delay, for example 5m. It is also the interval between trial reconciles "
-                + "after transient failures have opened the circuit breaker. A value below 30s is raised to that.")
+            "Maximum retry delay, for example 5m. It is also the interval between trial "
+                + "reconciles after transient failures have opened the circuit breaker. A value "
+                + "below 30s is treated as 30s.")
         @Size(min = 2, max = 32)
         @Pattern(Durations.PATTERN)
         @Nullable String maxBackoff,
     @JsonPropertyDescription(
-            "Time between a permanent failure and the first trial reconcile, for "
-                + "example 30m. It doubles after each failed trial. A value below 30s is raised to that.")
+            "Time between a permanent failure and the first trial reconcile, for example "
+                + "30m. It doubles after each failed trial. A value below 30s is treated as 30s.")
         @Size(min = 2, max = 32)
         @Pattern(Durations.PATTERN)
         @Nullable String openDuration,
     @JsonPropertyDescription(
-            "Maximum time between trial reconciles after a permanent failure, for example 4h. A value below 30s is raised to that.")
+            "Maximum time between trial reconciles after a permanent failure, for example "
+                + "4h. A value below 30s is treated as 30s.")
         @Size(min = 2, max = 32)
         @Pattern(Durations.PATTERN)
         @Nullable String maxOpenDuration) {}

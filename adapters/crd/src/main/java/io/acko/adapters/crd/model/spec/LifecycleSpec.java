@@ -11,12 +11,13 @@ import org.jspecify.annotations.Nullable;
 record LifecycleSpec(
     @JsonPropertyDescription(
             "The minor server version, such as \"8.1\", to which a cluster with persistent "
-                + "storage may be downgraded. Without it, such a change of the image is rejected. "
-                + "Keep it until the rolling restart has completed.")
+                + "storage may be downgraded. Without this field, a downgrade to an earlier minor "
+                + "version is rejected. Keep the field until the rolling restart has completed.")
         @Nullable String allowDowngradeTo,
     @JsonPropertyDescription(
-            "Aerospike namespaces whose records may be lost at any time. No node drain, restart, scale-down "
-                + "or other change waits to protect them, as if acko.io/allow-data-loss always named them.")
+            "Aerospike namespaces whose records may be lost at any time. No node drain, "
+                + "restart, scale-down or other change waits to protect these records. This is "
+                + "the permanent form of the acko.io/allow-data-loss annotation.")
         @Nullable List<String> cacheNamespaces,
     @JsonPropertyDescription(
             "Protect the cluster from deletion. The webhook denies the request; without "
@@ -35,17 +36,20 @@ record LifecycleSpec(
                 + "Defaults to false.")
         @Nullable Boolean hibernated,
     @JsonPropertyDescription(
-            "If the other pods have no room to copy the records of a pod that is restarted or evicted, "
-                + "they hold migrations until it is back or the copy would fit. Some records have one running "
-                + "copy meanwhile. With 0s, such a restart or eviction waits for room instead. Another value, "
-                + "such as 30m, is a deadline after which the pods copy anyway, which can stop writes. "
-                + "By default there is no deadline.")
+            "Time limit for a hold, which is a pause of migrations. While a pod is "
+                + "restarted or evicted, the other pods normally copy its records. If they have "
+                + "no room, they hold migrations until the pod is back or the records would fit. "
+                + "During a hold, some records may have only one running copy. By default, a hold "
+                + "has no time limit. With a value such as 30m, the pods start copying after that "
+                + "time, which can stop writes. 0s forbids holds, so the restart or pod eviction "
+                + "waits for room instead.")
         @Nullable String maxMigrationHold,
     @JsonPropertyDescription(
-            "The speed of migrations during restarts, drains and scaling. Auto raises it for data in memory "
-                + "and up to 1 GiB on disk, Fast raises it further and for all storage, and Unchanged never does. "
-                + "It is never raised if aerospikeConfig sets migrate-threads, migrate-max-num-incoming or "
-                + "migrate-sleep. Defaults to Auto.")
+            "The speed of migrations during restarts, drains and scaling. Auto raises the "
+                + "speed, unless an Aerospike namespace has more than 1 GiB on disk, not counting "
+                + "replicas. Fast raises the speed further, for any amount of data. Unchanged "
+                + "keeps the configured speed. The speed is never raised if aerospikeConfig sets "
+                + "migrate-threads, migrate-max-num-incoming or migrate-sleep. Defaults to Auto.")
         @SchemaFrom(type = SchemaEnums.MigrationSpeed.class)
         @Nullable String migrationSpeed,
     @JsonPropertyDescription(
@@ -56,14 +60,16 @@ record LifecycleSpec(
         @SchemaFrom(type = SchemaEnums.OnPlannedRestart.class)
         @Nullable String onPlannedRestart,
     @JsonPropertyDescription(
-            "Test a new image, static configuration or container in a short-lived pod "
-                + "with scratch storage before any pod is restarted, and restart a pod only if its replacement would be admitted and "
-                + "could be scheduled. If false, a bad change, a quota or a policy stops "
-                + "the rolling restart after it has cost one pod. Defaults to true.")
+            "Run two checks before a restart. First, the operator tests a new image, static "
+                + "configuration or container in a temporary pod with empty storage. Second, it "
+                + "restarts a pod only if Kubernetes would admit and could schedule the "
+                + "replacement. If false, a bad change, a quota or an admission policy can take "
+                + "down one pod before the rolling restart stops. Defaults to true.")
         @Nullable Boolean preflight,
     @JsonPropertyDescription(
-            "Replace a pod once its Kubernetes node has been unreachable for this long, such as 5m, "
-                + "and the other Aerospike nodes are stable and hold every record. PVCs of "
-                + "storage.localStorageClasses are deleted with the pod; other PVCs and hostPath volumes "
-                + "require the out-of-service taint on the node. By default, no pod is replaced.")
+            "Replace a pod once its Kubernetes node has been unreachable for this long, "
+                + "such as 5m. The other Aerospike nodes must be stable and hold every record. "
+                + "PVCs of storage.localStorageClasses are deleted with the pod. A pod with other "
+                + "PVCs or with hostPath volumes is replaced only if its Kubernetes node has the "
+                + "out-of-service taint. By default, no pod is replaced.")
         @Nullable String replaceLostPodsAfter) {}

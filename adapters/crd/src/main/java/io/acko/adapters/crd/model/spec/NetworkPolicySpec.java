@@ -20,6 +20,10 @@ record NetworkPolicySpec(
         @SchemaFrom(type = SchemaEnums.NetworkPolicyKind.class)
         @Nullable String type,
     @JsonPropertyDescription(
-            "Who may reach the client port, besides the cluster, its Jobs and the operator. For new clusters it defaults to all pods of the same namespace.")
+            "NetworkPolicy peers that may reach the client port. The cluster's pods, backup "
+                + "Jobs and all pods in the operator's Kubernetes namespace are always allowed. "
+                + "For a new cluster, the default is all pods in the cluster's Kubernetes "
+                + "namespace. With a NodePort or LoadBalancer Service, every address is "
+                + "allowed until you list an ipBlock.")
         @SchemaFrom(type = NetworkPolicyPeer[].class)
         @Nullable JsonNode allowedClients) {}

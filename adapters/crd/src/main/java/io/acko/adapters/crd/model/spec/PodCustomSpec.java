@@ -44,8 +44,8 @@ record PodCustomSpec(
     @JsonPropertyDescription("Use the host's network namespace. Defaults to false.")
         @Nullable Boolean hostNetwork,
     @JsonPropertyDescription(
-            "Allow several pods of this cluster on one Kubernetes node. Defaults to false"
-                + " if hostNetwork is true.")
+            "Allow several pods of this cluster on one Kubernetes node. Defaults to true, "
+                + "or to false if hostNetwork is true.")
         @Nullable Boolean multiPodPerHost,
     @JsonPropertyDescription("Seconds that a pod has to shut down. Defaults to 60.")
         @Nullable Long terminationGracePeriodSeconds,

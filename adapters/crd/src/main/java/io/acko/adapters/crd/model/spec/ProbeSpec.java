@@ -9,7 +9,13 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record ProbeSpec(
     @JsonPropertyDescription("Seconds between two probes.") @Min(1) @Nullable Integer periodSeconds,
-    @JsonPropertyDescription("Seconds after which a probe fails. Defaults to 5.") @Min(1)
+    @JsonPropertyDescription(
+            "Seconds after which a probe fails. Defaults to 40 for the liveness probe, and "
+                + "to 5 for the other probes.")
+        @Min(1)
         @Nullable Integer timeoutSeconds,
-    @JsonPropertyDescription("Consecutive failures after which the kubelet acts.") @Min(1)
+    @JsonPropertyDescription(
+            "Consecutive failures after which the kubelet restarts the container or, for "
+                + "the readiness probe, marks the pod unready.")
+        @Min(1)
         @Nullable Integer failureThreshold) {}

@@ -12,5 +12,5 @@ record PvcLocationSpec(
         @Nullable String claimName,
     @JsonPropertyDescription(
             "Directory on the volume. Each backup is a subdirectory of it. Use a separate "
-                + "one for each cluster.")
+                + "prefix for each cluster.")
         @Nullable String prefix) {}

@@ -34,8 +34,9 @@ import tools.jackson.databind.JsonNode;
     fieldPath = ".maxIgnorablePods")
 record RackConfigSpec(
     @JsonPropertyDescription(
-            "List of racks. Pods are distributed evenly across them. One update may add "
-                + "or remove racks, but not both. Required unless maxIgnorablePods is set.")
+            "List of racks. Pods are distributed evenly across them. If one update both "
+                + "adds and removes racks, admission warns, because new pods replace those of the "
+                + "removed racks. Required in rackConfig, unless maxIgnorablePods is set.")
         @Size(min = 1, max = 64)
         @Nullable List<RackSpec> racks,
     @JsonPropertyDescription(
@@ -59,8 +60,9 @@ record RackConfigSpec(
         @SchemaFrom(type = IntOrString.class)
         @Nullable JsonNode rollingUpdateBatchSize,
     @JsonPropertyDescription(
-            "With AcrossRacks (experimental), the two replicas of every record are in different racks. "
-                + "It needs at least two racks, replication factor 2 and an even size, and every change of "
-                + "the list of racks then restarts the pods. Defaults to Any.")
+            "With AcrossRacks (experimental), the two replicas of every record are in "
+                + "different racks. It needs at least two racks, replication factor 2 and an even "
+                + "spec.size. With AcrossRacks, every change of the list of racks restarts the "
+                + "pods. Defaults to Any.")
         @SchemaFrom(type = SchemaEnums.ReplicaPlacement.class)
         @Nullable String replicaPlacement) {}

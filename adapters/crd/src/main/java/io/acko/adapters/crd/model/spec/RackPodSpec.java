@@ -13,8 +13,8 @@ import tools.jackson.databind.JsonNode;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record RackPodSpec(
     @JsonPropertyDescription(
-            "Replaces spec.podSpec.affinity and the affinity derived from zone, region "
-                + "and nodeName.")
+            "Replaces spec.podSpec.affinity. The rack's zone, region, nodeName and "
+                + "rackLabel still apply.")
         @SchemaFrom(type = Affinity.class)
         @Nullable JsonNode affinity,
     @JsonPropertyDescription("Replaces spec.podSpec.tolerations.")

@@ -14,7 +14,11 @@ record RetentionSpec(
     @JsonPropertyDescription("Age in days at which a backup is deleted.") @Min(1)
         @Nullable Integer maxAgeDays,
     @JsonPropertyDescription(
-            "By how many percent a namespace may have fewer records than in an earlier backup in the store. After a larger drop, no backup is deleted until the records are back or a backup is confirmed. 100 accepts even an empty backup. The default is 33.")
+            "Largest accepted drop in the number of records of an Aerospike namespace, in "
+                + "percent, compared with the earlier backups in the store. After a larger drop, "
+                + "no backup is deleted until the number recovers or you confirm a backup. With "
+                + "100, even an empty backup is accepted. Defaults to 33, which accepts a drop "
+                + "from 1000 records to 700, but not to 600.")
         @Min(0)
         @Max(100)
         @Nullable Integer maxRecordDropPercent) {}

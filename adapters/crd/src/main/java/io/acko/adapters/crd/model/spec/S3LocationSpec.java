@@ -12,7 +12,7 @@ record S3LocationSpec(
         @Nullable String bucket,
     @JsonPropertyDescription(
             "Directory in the bucket. Each backup is a subdirectory of it. Use a separate "
-                + "one for each cluster.")
+                + "prefix for each cluster.")
         @Nullable String prefix,
     @JsonPropertyDescription(
             "URL of the store, for example https://s3.example.org. Defaults to AWS.")

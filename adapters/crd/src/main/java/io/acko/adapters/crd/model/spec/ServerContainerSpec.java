@@ -12,8 +12,10 @@ import tools.jackson.databind.JsonNode;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record ServerContainerSpec(
     @JsonPropertyDescription(
-            "CPU and memory requests and limits of the Aerospike container and the operator's init containers. "
-                + "A new cluster requests 200m CPU, and 300Mi plus the data of its in-memory namespaces, by default.")
+            "CPU and memory requests and limits of the Aerospike container and the "
+                + "operator's init containers. By default, each pod of a new cluster requests "
+                + "200m CPU. Its default memory request is 300Mi plus the data size of the "
+                + "in-memory Aerospike namespaces.")
         @SchemaFrom(type = ResourceRequirements.class)
         @Nullable JsonNode resources,
     @JsonPropertyDescription("Security context of the Aerospike container.")
@@ -22,7 +24,9 @@ record ServerContainerSpec(
     @JsonPropertyDescription("Timing of the startup probe. By default, a start has no time limit.")
         @Nullable ProbeSpec startupProbe,
     @JsonPropertyDescription(
-            "Timing of the readiness probe. Defaults to 1 failure, every 20 seconds.")
+            "Timing of the readiness probe. By default, periodSeconds is 20 and "
+                + "failureThreshold is 1. If you set either field, the defaults change to "
+                + "periodSeconds 2 and failureThreshold 5.")
         @Nullable ProbeSpec readinessProbe,
     @JsonPropertyDescription(
             "Timing of the liveness probe. Defaults to 3 failures, 60 seconds apart.")

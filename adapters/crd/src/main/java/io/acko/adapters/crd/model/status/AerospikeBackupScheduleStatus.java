@@ -15,8 +15,9 @@ public record AerospikeBackupScheduleStatus(
     @JsonPropertyDescription("The metadata.generation that the status describes.") @Min(0)
         long observedGeneration,
     @JsonPropertyDescription(
-            "The conditions Ready and Stalled. Ready is False while a backup is overdue or"
-                + " cannot run, or the last backup or the retention has failed.")
+            "The conditions Ready and Stalled. Ready is False while a backup is overdue, "
+                + "unconfirmed or cannot run. It is also False if the last backup or the "
+                + "retention has failed.")
         List<ConditionStatus> conditions,
     @JsonPropertyDescription("Number of Jobs started so far.") @Min(0) int attempts,
     @JsonPropertyDescription("Name of the Job, until its result is recorded.")
@@ -40,7 +41,9 @@ public record AerospikeBackupScheduleStatus(
     @JsonPropertyDescription("ID and state of the newest backup, if a person has to confirm it.")
         Optional<String> unconfirmedBackup,
     @JsonPropertyDescription(
-            "IDs of the last backups from before a drop in records that has recovered; at most the newest five. They stay until a later backup is confirmed.")
+            "IDs of the backups that retention keeps until you confirm a later backup. Each "
+                + "is the last good backup before a temporary drop in the number of records. Only "
+                + "the newest five are listed.")
         List<String> keptBackups) {
 
   /** Converts a domain value. */

@@ -28,8 +28,8 @@ public record AerospikeBackupStatus(
     @JsonPropertyDescription("State of the circuit breaker of this resource.")
         CircuitBreakerStatus circuitBreaker,
     @JsonPropertyDescription(
-            "UID of the cluster that the last attempt read or wrote. A restore without it "
-                + "has written nothing.")
+            "UID of the cluster that the last attempt read or wrote. If a restore lacks "
+                + "this field, it has written no records.")
         Optional<String> clusterUID,
     @JsonPropertyDescription("Start of the last attempt to read or write records.")
         Optional<Instant> startTime,
@@ -38,7 +38,7 @@ public record AerospikeBackupStatus(
     @JsonPropertyDescription("The backup that was written, or that is restored.")
         Optional<BackupSummaryStatus> backup,
     @JsonPropertyDescription(
-            "Whether the next attempt waits for the Job or the pod of the last one to go.")
+            "Whether the next attempt is waiting until the previous Job and its pod are " + "gone.")
         boolean awaitsFormerJob) {
 
   /** Converts a domain value. */

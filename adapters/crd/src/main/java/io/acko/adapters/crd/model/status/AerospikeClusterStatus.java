@@ -102,8 +102,9 @@ public record AerospikeClusterStatus(
     @JsonPropertyDescription("The newest completed backup. Absent if the cluster has none.")
         Optional<LastBackupStatus> lastBackup,
     @JsonPropertyDescription(
-            "What the loss of one Kubernetes node or zone would cost, from the partition maps of the servers. "
-                + "Absent while a pod is missing or partitions migrate.")
+            "How much data the cluster would lose if one Kubernetes node or zone were lost, "
+                + "according to the partition maps of the servers. Absent while a pod is missing "
+                + "or partitions migrate.")
         Optional<FaultToleranceStatus> faultTolerance,
     @JsonPropertyDescription(
             "Complete copies of each Aerospike namespace, by name. Absent before the cluster was first stable, and during hibernation.")

@@ -18,7 +18,8 @@ record BackupSummaryStatus(
     @JsonPropertyDescription("The Aerospike namespaces in the backup.")
         List<NamespaceEntry> namespaces,
     @JsonPropertyDescription(
-            "What the backup lacks, and whether it or a newer one was unconfirmed.")
+            "Warnings that the backup lacks data, or that this backup or a newer backup was "
+                + "unconfirmed.")
         List<String> warnings) {
 
   /** What the backup contains of one namespace. */

@@ -10,14 +10,16 @@ import java.util.Optional;
 /** The complete copies of a namespace. */
 record CopiesStatus(
     @JsonPropertyDescription(
-            "Complete copies of the worst partition on running servers. Absent if unknown.")
+            "Number of complete copies on running servers, for the partition that has the "
+                + "fewest. Absent if unknown.")
         @SchemaFrom(type = Integer.class)
         Optional<Integer> complete,
     @JsonPropertyDescription(
             "Memory, Persistent (on PVCs) or Ephemeral (on storage that a restart may lose).")
         String medium,
     @JsonPropertyDescription(
-            "Pods that have the only complete copy of a partition, and must not be stopped.")
+            "Pods that must not be stopped. Each has the only complete copy of a partition, "
+                + "or may have the only copy of a recent write.")
         List<String> soleHolders,
     @JsonPropertyDescription("Why the copies cannot be counted. No pod should be stopped then.")
         String unknown) {

@@ -29,7 +29,9 @@ record DisruptionStatus(
             "Aerospike nodes that have left the cluster since lastStable, by pod name.")
         Map<String, LostNodeStatus> lostNodes,
     @JsonPropertyDescription(
-            "The open disruptions, oldest first. Each stays until the cluster is stable or its write is fenced.")
+            "The unfinished restarts, removals and stops of pods, oldest first. An entry "
+                + "stays until the cluster is stable. A cancelled entry stays until a delayed API "
+                + "request can no longer stop its pods.")
         List<JournalEntryStatus> journal,
     @JsonPropertyDescription("A scale-down that was rolled back because records were missing.")
         Optional<ScaleDownRollbackStatus> scaleDownRollback,

@@ -10,10 +10,12 @@ record FaultToleranceStatus(
     @JsonPropertyDescription("The worst case for a Kubernetes node and for a zone, in words.")
         String summary,
     @JsonPropertyDescription(
-            "Percentage of the partitions with all replicas on each Kubernetes node, rounded up.")
+            "For each Kubernetes node, the percentage of partitions that have all their "
+                + "replicas on that node, rounded up.")
         Map<String, Integer> lostPercentByNode,
     @JsonPropertyDescription(
-            "The same for each zone. Absent unless the zones of all these nodes are known.")
+            "For each zone, the percentage of partitions that have all their replicas in "
+                + "that zone, rounded up. Absent unless the zone of every pod is known.")
         Map<String, Integer> lostPercentByZone,
     @JsonPropertyDescription("Zone of each Kubernetes node when the cluster became stable.")
         Map<String, String> zones) {

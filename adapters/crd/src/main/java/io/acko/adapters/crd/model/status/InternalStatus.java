@@ -15,7 +15,8 @@ import java.util.Optional;
 /** The operator's bookkeeping. It is not part of the API. */
 record InternalStatus(
     @JsonPropertyDescription(
-            "The last valid spec, which protects the pods while the spec is not applied. Absent while it equals appliedSpec.")
+            "The last valid spec. The operator uses it to protect the pods while the "
+                + "current spec is not applied. Absent while it equals appliedSpec.")
         @SchemaFrom(type = FreeForm.class)
         Optional<JsonObject> acceptedSpec,
     @JsonPropertyDescription(
@@ -29,7 +30,9 @@ record InternalStatus(
         Optional<Instant> restartStartTime,
     @JsonPropertyDescription("Time since which no node has allowed migrations.")
         Optional<Instant> stallStartTime,
-    @JsonPropertyDescription("Time of the last loss of records, or else of the first status.")
+    @JsonPropertyDescription(
+            "Time at which records may last have been lost. If no loss was reported, the "
+                + "time at which the status was first written.")
         Optional<Instant> noLossSince,
     @JsonPropertyDescription("Whether spec.bootstrap has ended. Absent without that field.")
         Optional<Boolean> bootstrapEnded,

@@ -21,7 +21,9 @@ record JournalEntryStatus(
         @SchemaFrom(type = SchemaEnums.DisruptionType.class)
         String type,
     @JsonPropertyDescription(
-            "Whether it awaits confirmation, has stopped its pods, or awaits a fence against delayed writes.")
+            "Recorded: the safety checks have passed once. Started: the pods have stopped. "
+                + "Cancelled: the operator has cancelled the disruption, but a delayed API "
+                + "request could still stop the pods.")
         @SchemaFrom(type = SchemaEnums.DisruptionStage.class)
         String stage,
     @JsonPropertyDescription("Reason for the restart.")

@@ -13,7 +13,8 @@ record MemberStatus(
     @JsonPropertyDescription("Joined, MemberUnreachable, MemberLeft or MemberSplit.") String state,
     @JsonPropertyDescription("Number of outages with less than 10 minutes between them.")
         int outageCount,
-    @JsonPropertyDescription("Time since which the node has been back after its last outage.")
+    @JsonPropertyDescription(
+            "Time at which the Aerospike node rejoined the cluster after its last outage.")
         Optional<Instant> returnTime) {
 
   static MemberStatus of(Member member) {

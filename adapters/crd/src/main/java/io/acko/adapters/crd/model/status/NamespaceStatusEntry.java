@@ -12,7 +12,8 @@ record NamespaceStatusEntry(
             "Used percentage of the storage on the fullest node. Updated when it changes by 5 points.")
         int usedPercent,
     @JsonPropertyDescription("Used percentage at which writes stop.") int limitPercent,
-    @JsonPropertyDescription("Size of the storage on that node, in bytes.") long totalBytes,
+    @JsonPropertyDescription("Size of the storage on the fullest Aerospike node, in bytes.")
+        long totalBytes,
     @JsonPropertyDescription("Why the namespace rejects writes. Absent while it accepts them.")
         Optional<String> stopWrites,
     @JsonPropertyDescription("Names of the pods that reject writes.") List<String> stopWritesPods,
@@ -26,12 +27,16 @@ record NamespaceStatusEntry(
     @JsonPropertyDescription("Partitions that the nodes have left to send or receive.")
         long migratingPartitions,
     @JsonPropertyDescription(
-            "Most disk space that a copy has occupied, in bytes. It limits the estimate of the deleted records that a cold start loads.")
+            "Most disk space that one copy of all records has occupied, in bytes. A "
+                + "starting server can load deleted records from its disk, and this value limits "
+                + "the estimate of their size.")
         Optional<Long> peakOccupiedBytes,
     @JsonPropertyDescription("Most disk space that was occupied on one node, in bytes.")
         Optional<Long> peakOccupiedNodeBytes,
     @JsonPropertyDescription(
-            "Largest size of a copy before records were removed, in bytes. The fall since then is an estimate of what a cold start brings back.")
+            "Largest size of one copy of all records before some were removed, in bytes. "
+                + "The operator compares it with the current size to estimate how much deleted "
+                + "data a restart brings back.")
         Optional<Long> peakUsedBytes,
     @JsonPropertyDescription(
             "True after a truncation that was large or whose size is unknown. The forecast is then more cautious about record eviction.")

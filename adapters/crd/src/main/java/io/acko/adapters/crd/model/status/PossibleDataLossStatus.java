@@ -16,7 +16,8 @@ record PossibleDataLossStatus(
             "Whether the storage was kept, so that only unflushed writes are affected.")
         boolean onlyRecentWrites,
     @JsonPropertyDescription(
-            "True if the storage was kept, but the cluster served without it, so that updates may have replaced stored records.")
+            "True if the pods kept their storage, but the cluster served clients without "
+                + "these pods. Updates may then have replaced the records stored on them.")
         Optional<Boolean> overwritten) {
 
   static PossibleDataLossStatus of(PossibleDataLoss loss) {

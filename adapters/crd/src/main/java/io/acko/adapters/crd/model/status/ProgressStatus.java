@@ -13,14 +13,16 @@ record ProgressStatus(
     @JsonPropertyDescription("The progress in one line, as kubectl get shows it.") String summary,
     @JsonPropertyDescription("Number of pods that were restarted, added or removed.")
         int completedPods,
-    @JsonPropertyDescription("Number of the pod in progress, from 1. Of several, the highest.")
+    @JsonPropertyDescription(
+            "Position of the pod in progress, starting at 1. If several pods are in "
+                + "progress, the highest position.")
         int currentPod,
     @JsonPropertyDescription("Number of pods in the change. Zero if only partitions migrate.")
         int totalPods,
     @JsonPropertyDescription("Partitions left to migrate, summed over all Aerospike nodes.")
         Optional<Long> remainingPartitions,
     @JsonPropertyDescription(
-            "Estimated seconds until the change ends. Absent while there is no basis for it.")
+            "Estimated seconds until the change ends. Absent while no estimate is possible.")
         @SchemaFrom(type = Integer.class)
         Optional<Integer> secondsLeft,
     @JsonPropertyDescription("Time at which the work on the current pod began.")
