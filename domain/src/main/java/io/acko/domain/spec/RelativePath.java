@@ -2,7 +2,10 @@ package io.acko.domain.spec;
 
 import java.util.stream.Stream;
 
-/** Decides which text may become part of a path: in a store, on a volume or in an API request. */
+/**
+ * Decides which text may become part of a path: in a backup store, on a volume or in an API
+ * request.
+ */
 public final class RelativePath {
   private RelativePath() {}
 

@@ -8,11 +8,12 @@ import java.util.Optional;
 /**
  * The spec of an AerospikeRestore. A valid spec has either {@code backupName} or {@code source}.
  *
- * @param backupName an AerospikeBackup in the same namespace
- * @param source the {@code destination} to which the backup was written
+ * @param backupName an AerospikeBackup in the same Kubernetes namespace
+ * @param source where the backup is stored. The spec of the backup calls this place {@code
+ *     destination}
  * @param backupId a backup at the source; empty for the last good backup of the cluster
  * @param allowNoBackup whether the restore completes without data if the source has no backup
- * @param namespaces the namespaces to restore; empty for all
+ * @param namespaces the Aerospike namespaces to restore; empty for all
  * @param sets the sets to restore; empty for all records
  * @param document the spec as the user wrote it
  */
@@ -61,8 +62,8 @@ public record RestoreSpec(
 
   /**
    * Returns the Job settings that a restore inherits from a backup or schedule. The restore needs
-   * the same identity and images to read the files. It does not inherit the rate limits, which
-   * would only delay it, or the deadline.
+   * the same identity and images to read the files. The deadline and the rate limits are not
+   * inherited. Rate limits would only delay the restore.
    */
   public static JsonObject inheritedJob(JsonObject spec) {
     return spec.map("job")

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Merges the Aerospike configuration of a template into a spec.
+ * Merges the Aerospike configuration of a template into a spec. Values that the spec sets take
+ * precedence.
  *
- * @param config {@code service}, {@code namespaceDefaults} and {@code network.heartbeat}
+ * @param config the template's configuration, with the sections {@code service}, {@code
+ *     namespaceDefaults} and {@code network.heartbeat}
  */
 record TemplateConfigMerge(JsonObject config) {
   private static final String CONFIG = "aerospikeConfig";

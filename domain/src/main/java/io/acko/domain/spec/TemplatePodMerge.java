@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Merges the scheduling settings and resources of a template into a spec.
+ * Merges the scheduling settings and resources of a template into a spec. The template fills only
+ * the fields that are missing or empty in the spec.
  *
  * @param template the template's spec
  */

@@ -22,8 +22,8 @@ import java.util.Optional;
  *     been applied
  * @param pendingDeletions the backups that the retention has selected and not yet deleted
  * @param unconfirmed the cluster's newest backup in the store, if it is unconfirmed
- * @param kept the newest of the backups that the retention must keep until a later backup is
- *     confirmed
+ * @param kept the backups in the state {@link BackupState#KEPT}, which the retention must keep
+ *     until a later backup is confirmed. If there are many, only the newest are listed
  */
 public record BackupScheduleStatus(
     long observedGeneration,

@@ -52,7 +52,10 @@ public record BackupStatus(
     return conditions.stream().filter(one -> one.type() == ConditionType.READY).findAny();
   }
 
-  /** Returns a colon and the explanation of the phase, for the message of another resource. */
+  /**
+   * Returns {@code ": "} and the message of the {@code Ready} condition, to be appended to the
+   * message of another resource. Returns the empty string if there is no such condition.
+   */
   public String detail() {
     return ready().map(ready -> ": " + ready.message()).orElse("");
   }

@@ -18,10 +18,14 @@ public enum Category {
    */
   BREAKER_OPEN(WARNING, ConditionType.STALLED),
   BOOTSTRAP(CRITICAL, ConditionType.STALLED),
+  /** A Kubernetes node is down. */
   NODE(WARNING, ConditionType.DEGRADED),
   /** A change waits for a decision of the user. */
   BLOCKED(WARNING, ConditionType.DISRUPTION_BLOCKED),
   POD(WARNING, ConditionType.DEGRADED, "PodFailed", ""),
+  /**
+   * An Aerospike node that had joined is unreachable, has stopped or has split from the cluster.
+   */
   MEMBER(WARNING, ConditionType.DEGRADED, "", "MembershipRestored"),
   DYNAMIC_CONFIG(WARNING, ConditionType.DYNAMIC_CONFIG_DEGRADED, "DynamicConfigDegraded", ""),
   RETRYING(WARNING, ConditionType.DEGRADED),
@@ -50,6 +54,7 @@ public enum Category {
   PLANNED(INFO, ConditionType.RECONCILING),
   SPEC_WARNING(INFO, ConditionType.SPEC_WARNINGS),
   ACCESS_CONTROL(INFO, ConditionType.ACL_SYNCED),
+  /** Some pods have an older pod template, but need no restart. */
   REVISION(INFO, ConditionType.REVISION_PENDING);
 
   private final Problem.Severity severity;

@@ -36,7 +36,12 @@ public record ChangeProgress(
 
   /** The number of partitions that were left to migrate at some time. */
   public record Sample(Instant time, long partitions) {
-    /** Returns the share of these partitions that has migrated if {@code left} remain. */
+    /**
+     * Returns the fraction of this sample's partitions that has migrated since the sample was
+     * taken.
+     *
+     * @param left the number of partitions that still have to migrate now
+     */
     public double migratedShare(long left) {
       return partitions > 0 ? 1 - (double) left / partitions : 0;
     }

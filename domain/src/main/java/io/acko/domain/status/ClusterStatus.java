@@ -16,6 +16,7 @@ import java.util.SortedMap;
  *
  * @param phase empty before the first reconcile
  * @param size the number of ready pods
+ * @param health the numbers of ready and desired pods, such as {@code 2/3}
  * @param aerospikeClusterSize empty while the Aerospike nodes disagree or do not respond
  * @param appliedSpec the last spec that was fully applied
  * @param acceptedSpec the last valid spec; empty while it equals {@code appliedSpec}

@@ -22,6 +22,7 @@ public sealed interface Copies {
   /**
    * The result of counting.
    *
+   * @param complete the number of complete copies
    * @param soleHolders the pods that must not be stopped. Each has the only complete copy of a
    *     partition, or may have the only copy of a recent write
    */

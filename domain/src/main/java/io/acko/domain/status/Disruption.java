@@ -68,8 +68,9 @@ public record Disruption(
   }
 
   /**
-   * Returns the entry after its pods have stopped. If a cancelled restart happened anyway, its
-   * cluster key is cleared, so that the restart does not count as approved.
+   * Returns the entry after its pods have stopped. A delayed API request can stop the pods although
+   * the disruption was cancelled. The cluster key is then cleared, except for a scale-down, so that
+   * the disruption does not count as approved by the safety checks.
    */
   public Disruption started() {
     String key = stage == Stage.CANCELLED && !isScaleDown() ? "" : clusterKey;

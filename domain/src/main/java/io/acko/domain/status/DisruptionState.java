@@ -23,8 +23,8 @@ import java.util.function.Consumer;
  *     returned without data
  * @param journal the pod restarts and removals that have not finished
  * @param scaleDownRollback the scale-down that was rolled back because records were missing
- * @param ineffectiveRestarts the names of pods that were still outdated after a restart, by the UID
- *     of each replacement
+ * @param ineffectiveRestarts the pods that were still outdated after a restart. The key is the UID
+ *     of the new pod, and the value is its name
  * @param refill the current or last restart in which a pod empties its storage and is filled from
  *     the other replicas
  * @param outOfBlocks the pods that have run out of free blocks and may lack writes, by namespace

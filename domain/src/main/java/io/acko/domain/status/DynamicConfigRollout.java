@@ -7,15 +7,17 @@ import java.time.Instant;
 import java.util.SortedMap;
 
 /**
- * A dynamic configuration change, tracked until every Aerospike node has reported the new values or
- * its previous ones.
+ * A configuration change that the operator applies to running Aerospike nodes with {@code
+ * set-config}. It is tracked until every node has reported the new values or, after a rollback, its
+ * previous values.
  *
  * @param configHash the hash of the desired configuration; a different hash starts a new rollout
  * @param stage the current stage
  * @param attempts how often the commands were sent in this stage
  * @param pods the pods to change, by name. A recreated pod starts with the new file instead
  * @param desiredHashes the configuration hash to record on each pod once it has the new values
- * @param previousValues the previous values, by pod name and set-config command prefix
+ * @param previousValues the previous values, by pod name. The key of each value is its set-config
+ *     command without the value
  * @param rejected a description of the values that a node did not apply after a retry, by pod name
  * @param startTime when the rollout started
  */

@@ -79,8 +79,9 @@ public record Headline(State state, List<Problem> shown, String message, String 
   }
 
   /**
-   * Selects the problem to show first. A lost Aerospike node matters more than a rejected change
-   * that has reached no pod.
+   * Selects the problem to show first, which is normally the most urgent problem. The exception is
+   * an open circuit breaker that names no pod, while an Aerospike node is missing. The problem of a
+   * pod is then shown, because a missing node matters more than a change that has reached no pod.
    */
   private static Problem first(List<Problem> urgent, ClusterStatus status) {
     Problem first = urgent.getFirst();
@@ -110,8 +111,8 @@ public record Headline(State state, List<Problem> shown, String message, String 
   }
 
   /**
-   * Returns the text for a table. If it is too long, the action is left out. The cause is never
-   * shortened.
+   * Returns {@link #text} for a table column. If the text is too long, a reference to {@code acko
+   * status} replaces the action. The message is never shortened.
    */
   public String brief() {
     return shown.isEmpty() || text().length() <= COLUMN_WIDTH
@@ -227,6 +228,7 @@ public record Headline(State state, List<Problem> shown, String message, String 
         .collect(Collectors.joining(" | "));
   }
 
+  /** Describes how the problem harms data or clients; the empty string for other problems. */
   private static String data(Problem problem) {
     return switch (problem.reason()) {
       case RECORDS_MAY_BE_LOST -> "RECORDS MAY BE LOST";

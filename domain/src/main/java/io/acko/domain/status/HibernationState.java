@@ -6,7 +6,8 @@ import java.time.Instant;
 import java.util.SortedMap;
 
 /**
- * The state of a hibernation, from its approval until the Aerospike cluster has formed again.
+ * The state of a hibernation, which stops all pods of a cluster. The state is kept from the
+ * operator's decision to stop the pods until the Aerospike cluster has formed again.
  *
  * <p>Hibernated nodes do not count as lost. Their PVCs are kept, and the same number of pods
  * returns even if {@code spec.size} has changed.

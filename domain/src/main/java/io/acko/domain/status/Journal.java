@@ -8,12 +8,15 @@ import java.util.stream.Stream;
 
 /**
  * The unfinished disruptions (restarts, removals and stops of pods), oldest first. Each is written
- * to the status before it starts, so that a new leader knows about it. At most one is in the stage
- * {@code RECORDED}.
+ * to the status before it starts, so that the operator still knows about it after a change of its
+ * leader. At most one is in the stage {@code RECORDED}.
  *
- * <p>An entry that has started stays until the cluster is stable again. A cancelled entry stays
- * until it is fenced: the operator changes the {@code resourceVersion} of its targets, so that a
- * delayed write can no longer carry out the cancelled disruption.
+ * <p>An entry that has started stays until the cluster is stable again.
+ *
+ * <p>When the operator cancels a disruption, an API request that it has already sent could still
+ * arrive and stop the pods. The operator makes such a request fail by changing the {@code
+ * resourceVersion} of the target objects, which is called fencing. The cancelled entry stays until
+ * that is done.
  */
 public record Journal(List<Disruption> entries) {
   public static final Journal EMPTY = new Journal(List.of());
@@ -57,8 +60,8 @@ public record Journal(List<Disruption> entries) {
   }
 
   /**
-   * Returns whether the journal has a recorded or started restart of the pod. A repair does not
-   * count as a restart.
+   * Returns whether the journal has a recorded or started restart of the pod. A repair, which
+   * replaces a pod that is not ready, does not count as a restart.
    */
   public boolean restarts(String pod) {
     return active().stream()

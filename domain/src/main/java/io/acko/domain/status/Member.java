@@ -68,8 +68,11 @@ public record Member(Uid pod, State state, int outages, Optional<Instant> return
   }
 
   /**
-   * Returns the entry after an observation. The outages of a node that keeps going missing are
-   * merged into one, because an overloaded server would otherwise cause two events per timeout.
+   * Returns this entry, updated with the observed state of the node.
+   *
+   * <p>An overloaded server can time out again and again, and each timeout would cause two events.
+   * After more than {@link #MAX_SEPARATE_OUTAGES} outages, the node therefore still counts as
+   * missing until it has been back for {@link #HOLD}.
    */
   public Member after(State observed, Instant now) {
     if (observed != State.JOINED) {

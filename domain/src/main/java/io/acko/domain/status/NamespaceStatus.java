@@ -36,20 +36,31 @@ public record NamespaceStatus(
    * deleted records that are still on its disk, and the operator estimates their size from these
    * peaks.
    *
-   * @param copyBytes the most disk that one copy of all records has occupied in a stable cluster
-   * @param nodeBytes the most disk that was occupied on one node at any time
-   * @param usedBytes the largest size of one copy of the live records. It follows the current size
-   *     while no server reports a delete, truncation or record eviction
-   * @param largeTruncation whether a truncation was large, or happened before the first
-   *     observation. It is remembered because new records later hide the fall of the usage
+   * @param copyBytes the peak disk space of the whole namespace, counting one replica of each
+   *     record. It is measured only while the cluster is stable
+   * @param nodeBytes the peak disk space on a single Aerospike node, also during migrations
+   * @param usedBytes the peak size of the records that are not deleted, counting one replica of
+   *     each. If no server reports a delete, truncation or record eviction, this is the current
+   *     size instead
+   * @param largeTruncation whether a truncation has removed many records. A truncation from before
+   *     the first observation counts as large. The answer is stored, because new records raise the
+   *     usage again, and the size of the truncation is then no longer visible
    */
   public record DiskPeak(long copyBytes, long nodeBytes, long usedBytes, boolean largeTruncation) {
     public static final DiskPeak NONE = new DiskPeak(0, 0, 0, false);
 
     /**
-     * Estimates the most bytes that a starting node can load, if it holds this fraction of all
-     * partitions. Both peaks limit the result. The node skips partitions that it no longer owns,
-     * and partitions that it has received came without their deleted records.
+     * Estimates the most bytes that a starting node can load from its disk. The result is the
+     * smaller of two limits:
+     *
+     * <ul>
+     *   <li>The node's share of {@code copyBytes}, because the node skips partitions that it no
+     *       longer owns.
+     *   <li>{@code nodeBytes}, because partitions that migrated to the node came without their
+     *       deleted records.
+     * </ul>
+     *
+     * @param share the fraction of all partitions that the node holds
      */
     public double loadableBytes(double share) {
       return Math.min(copyBytes * share, (double) nodeBytes);

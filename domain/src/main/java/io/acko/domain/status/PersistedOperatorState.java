@@ -7,7 +7,8 @@ import java.util.function.UnaryOperator;
 /**
  * The state that the operator keeps in the status so that it survives an operator restart.
  *
- * @param disruption the cluster's node history and the disruption in progress
+ * @param disruption the last stable state of the cluster, the Aerospike nodes that have left since
+ *     then, and the unfinished restarts and removals of pods
  * @param dynamicConfig the dynamic configuration change in progress
  * @param operation the progress of the on-demand operation in the spec
  * @param hibernation present from the start of hibernation until the cluster has resumed

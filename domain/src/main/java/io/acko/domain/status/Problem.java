@@ -72,7 +72,10 @@ public record Problem(
     return is(Category.NODE) || is(Category.POD) || is(Category.MEMBER);
   }
 
-  /** Returns the names in the subject. A disruption can have several pods. */
+  /**
+   * Splits the subject at its commas. The subject can name several pods, for example if they
+   * restart together.
+   */
   public List<String> subjects() {
     return subject.isEmpty() ? List.of() : List.of(subject.split(", ", -1));
   }
@@ -85,7 +88,10 @@ public record Problem(
     return new Problem(reason, severity, subject, message, other);
   }
 
-  /** Returns whether both describe the same problem, even if its message has changed. */
+  /**
+   * Returns whether both describe the same problem, even if its message has changed. A problem that
+   * starts or stops needing a person counts as a different problem.
+   */
   public boolean isSameAs(Problem other) {
     return reason == other.reason
         && subject.equals(other.subject)

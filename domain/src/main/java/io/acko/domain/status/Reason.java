@@ -5,8 +5,11 @@ import java.util.Optional;
 
 /**
  * The table of all problems of a cluster, most urgent first. The condition, the event, the log
- * line, the alert and the entry of {@code acko explain} all derive from a row and its {@link
+ * line, the alert and the entry of {@code acko explain} all derive from a constant and its {@link
  * Category}.
+ *
+ * <p>The arguments of each constant are its name in the API, its category, what it means, and what
+ * the user should do.
  */
 public enum Reason implements ApiEnum {
   RECORDS_MAY_BE_LOST(

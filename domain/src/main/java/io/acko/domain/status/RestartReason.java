@@ -11,8 +11,11 @@ public enum RestartReason implements ApiEnum {
   POD_SPEC_CHANGED,
   MANUAL_RESTART,
   WARM_RESTART,
+  /** The pod's Kubernetes node is listed in {@code spec.k8sNodeBlockList}. */
   NODE_BLOCKED,
+  /** The pod cannot be scheduled, because no Kubernetes node can access its local volume. */
   NODE_GONE,
+  /** The pod is replaced because its Kubernetes node is down. */
   NODE_LOST;
 
   public static Optional<RestartReason> of(String text) {

@@ -30,7 +30,10 @@ public record StableClusterSnapshot(
     pods = ImmutableSortedMap.copyOf(pods);
   }
 
-  /** Returns the smallest replica count with which a StatefulSet has all of its members. */
+  /**
+   * Returns the {@code spec.replicas} that a StatefulSet needs to run all its pods in this
+   * snapshot. That is the highest ordinal plus one, or 0 if the snapshot has none of its pods.
+   */
   public int replicasOf(String statefulSet) {
     for (int replicas = ClusterSpec.MAX_SIZE; replicas > 0; replicas--) {
       if (pods.containsKey(statefulSet + "-" + (replicas - 1))) {

@@ -6,11 +6,15 @@ import java.util.Optional;
 
 /**
  * A backup that may lack records of the last good backup, for example because it was taken after a
- * data loss. Until the user confirms this backup, no older backup is deleted because of it. An
- * unconfirmed backup is restored only if the user selects it explicitly (ADR 0092).
+ * data loss. Normally a new backup allows a schedule to delete older backups. This backup does not
+ * allow that until the user confirms it. An unconfirmed backup is restored only if the user selects
+ * it explicitly (ADR 0092).
  */
 public record UnconfirmedBackup(BackupId id, BackupState state) {
-  /** Parses the output of {@link #text}; empty for empty text. */
+  /**
+   * Parses an ID and a state that are separated by a space; empty for empty text. An unknown state
+   * is read as {@link BackupState#NEWER_FORMAT}.
+   */
   public static Optional<UnconfirmedBackup> parse(String text) {
     if (text.isEmpty()) {
       return Optional.empty();

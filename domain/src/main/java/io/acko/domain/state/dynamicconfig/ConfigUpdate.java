@@ -48,7 +48,8 @@ public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
           updates.put(
               pod.name(),
               byConsoleLog.computeIfAbsent(
-                  // A pod of the Go operator has no template hash, and no added console log.
+                  // The key says whether the pod's file has the console log that this operator
+                  // adds. A pod of the Go operator lacks that log, and has no template hash.
                   !pod.revision().templateHash().isEmpty(),
                   added -> of(desired, from.changeTo(next, resource.names(), desired, added))));
         }
@@ -63,9 +64,9 @@ public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
   }
 
   /**
-   * Returns whether the change only lowers replication factors to 1. That needs no restart even if
-   * dynamic updates are disabled: running nodes always get a new factor directly, and a restart
-   * with one replica can lose updates.
+   * Returns whether the change only lowers replication factors to 1. The operator always sets a new
+   * factor on the running nodes, even if dynamic updates are disabled. For this change it does not
+   * restart the pods as well, because a restart with one replica can lose updates.
    */
   private static boolean onlyLowersFactorsToOne(ConfigChangeSet change) {
     return !change.changes().isEmpty()

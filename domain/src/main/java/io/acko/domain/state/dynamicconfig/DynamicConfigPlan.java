@@ -134,9 +134,12 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
   }
 
   /**
-   * Returns the joining pods that run an intermediate configuration, which the user edited again
-   * before its rollout had finished. That configuration may have stopped migrations, and the next
-   * restart waits for migrations. These pods therefore get the desired migration settings at once.
+   * Returns the migration settings to set on joining pods that run an intermediate configuration. A
+   * joining pod serves requests, but is not ready yet.
+   *
+   * <p>If the user edits the spec again during a rollout, some pods run neither the applied nor the
+   * desired configuration. Their configuration may have stopped migrations, and the next restart
+   * waits for migrations. These pods therefore get the desired migration settings at once.
    */
   private static List<Target> superseded(
       ObservedCluster observed, ClusterSpec applied, RackStatefulSet set, Rack rack) {
@@ -164,9 +167,12 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
   }
 
   /**
-   * Returns the raised limits to set on a pod whose configuration is not in the status, because the
-   * pod restarted between two edits. The limits are compared with those that its server reports. A
-   * limit that is already set stays in the plan, because the change would otherwise be rolled back.
+   * Returns the higher capacity limits to set on a pod whose configuration is unknown.
+   *
+   * <p>If a pod restarted between two edits, the status does not record its configuration. The
+   * desired limits are therefore compared with the limits that its server reports. A limit that
+   * already has the desired value is included too, because the operator would roll it back if it
+   * disappeared from the plan.
    */
   private static Optional<Target> higherLimits(
       ObservedCluster observed, ClusterSpec applied, Rack rack, ObservedPod pod) {
@@ -201,6 +207,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
             .isPresent();
   }
 
+  /** Returns a setting of the {@code service} section; empty unless its value is positive. */
   private static Optional<DynamicSetting> limit(
       ServerConfig config, String name, int serverDefault) {
     int value = number(config.document().flatMap(one -> one.text("service", name)), serverDefault);

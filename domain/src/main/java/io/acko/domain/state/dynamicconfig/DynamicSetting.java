@@ -28,9 +28,16 @@ import java.util.stream.Stream;
  */
 public record DynamicSetting(
     GetConfigContext context, String commandPrefix, String name, String value) {
+  /**
+   * Groups: 1 is the command up to the value, 2 the context, 3 the namespace, 4 the parameter name,
+   * and 5 the value.
+   */
   private static final Pattern COMMAND =
       Pattern.compile("(set-config:context=(\\w+);(?:namespace=([^;]+);)?([^;=]+)=)([^;]+)");
+
+  /** Groups: 1 is the command up to the log levels, 2 the ID of the log sink, and 3 the levels. */
   private static final Pattern LOG_COMMAND = Pattern.compile("(log-set:id=(\\d{1,4});)([\\w=,-]+)");
+
   private static final String ENGINE = "storage-engine.";
   private static final String GEO = "geo2dsphere-within";
 
@@ -86,8 +93,8 @@ public record DynamicSetting(
   }
 
   /**
-   * Reads the value from a get-config response, where names have a section prefix that set-config
-   * omits.
+   * Reads the current value of this setting from a get-config response. Some names in the response
+   * have a prefix that set-config omits, such as {@code storage-engine.}.
    */
   public Reading<String> in(InfoFields fields) {
     if (context instanceof GetConfigContext.LogSink) {
@@ -113,7 +120,7 @@ public record DynamicSetting(
     return changes.<AdminCommand>map(AdminCommand.SetConfig::new).toList();
   }
 
-  /** Returns the path in ACKO's format, such as {@code namespaces.test.default-ttl}. */
+  /** Returns the path in the Go operator's format, such as {@code namespaces.test.default-ttl}. */
   public String path() {
     return switch (context) {
       case GetConfigContext.Service _ -> "service." + name;

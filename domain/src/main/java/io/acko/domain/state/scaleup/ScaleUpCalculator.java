@@ -72,8 +72,9 @@ public final class ScaleUpCalculator {
   }
 
   /**
-   * Returns whether the manifest scales up a StatefulSet of an existing cluster. That needs a fresh
-   * read: with a stale view of another StatefulSet, the cluster could exceed eight nodes.
+   * Returns whether the manifest scales up a StatefulSet of an existing cluster. Such a write must
+   * be based on a fresh read from the API server. If the cached replica count of another
+   * StatefulSet were outdated, the cluster could exceed eight nodes.
    */
   public static boolean scalesUpExistingCluster(
       ObservedCluster observed, ObjectRef ref, JsonObject desired) {
@@ -107,6 +108,10 @@ public final class ScaleUpCalculator {
         .orElseGet(() -> ClusterPvcs.inheritedReplicas(observed, rack));
   }
 
+  /**
+   * Returns the replica count of each rack after the scale-up. The racks share the room that is
+   * left below the limit of eight nodes, and take it in spec order.
+   */
   private static List<Integer> scaledUp(ObservedCluster observed) {
     ClusterSpec spec = observed.resource().spec();
     RackTopology topology = RackTopology.of(observed);
@@ -153,8 +158,11 @@ public final class ScaleUpCalculator {
   }
 
   /**
-   * Returns how many of the additional pods can be created before the first pod that would get a
-   * stale PVC.
+   * Returns how many pods can be added to a rack. The count stops at the first pod that {@link
+   * StalePvcCheck} blocks.
+   *
+   * @param running the number of pods that the rack already has
+   * @param more the number of pods to add
    */
   private static int unobstructed(ObservedCluster observed, Rack rack, int running, int more) {
     return IntStream.range(0, more)

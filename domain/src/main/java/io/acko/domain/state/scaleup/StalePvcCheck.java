@@ -25,8 +25,8 @@ import java.util.Optional;
  *
  * <p>The data on that PVC is stale. A node that starts with it brings deleted records back. If a
  * record was deleted and written again, its old version can also replace the new version, because
- * the old version may have the higher generation. The user must therefore delete the PVC or approve
- * its reuse.
+ * the old version may have the higher generation (the record's write counter). The user must
+ * therefore delete the PVC or approve its reuse.
  */
 public final class StalePvcCheck {
   /** The cluster annotation that lists the pods that may reuse existing PVCs. */

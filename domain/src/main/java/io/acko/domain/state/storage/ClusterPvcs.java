@@ -62,10 +62,11 @@ public record ClusterPvcs(List<Pvc> all) {
   }
 
   /**
-   * Returns how many pods a rack had in the deleted cluster whose PVCs this cluster inherits.
+   * Returns how many pods a rack had before the cluster was deleted and created again, according to
+   * the PVCs that were left behind.
    *
-   * <p>The cluster may be created again with a smaller size. Some records are then only on the PVCs
-   * of the surplus pods, so those pods start too, and an ordinary scale-down removes them.
+   * <p>The new cluster may have a smaller size. Some records are then only on the PVCs of the
+   * surplus pods, so those pods start too, and an ordinary scale-down removes them.
    *
    * @return 0 if the cluster has run already. Also 0 for the PVCs of the Go operator, which does
    *     not mark the PVCs of removed pods as stale
@@ -81,6 +82,7 @@ public record ClusterPvcs(List<Pvc> all) {
         .orElse(0);
   }
 
+  /** Recognizes a PVC that is labelled with this cluster's UID, its rack and its volume. */
   private static Optional<Pvc> marked(ObservedCluster observed, ObservedObject object) {
     return object
         .label(ObjectNames.RACK_LABEL)
@@ -96,6 +98,10 @@ public record ClusterPvcs(List<Pvc> all) {
                                 object, volume, rack, observed.names().statefulSet(rack).name())));
   }
 
+  /**
+   * Recognizes a PVC by its instance label, and by a name that an existing StatefulSet would give
+   * it.
+   */
   private static Optional<Pvc> unmarked(
       ObservedCluster observed, RackTopology topology, ObservedObject object) {
     return topology.statefulSets().stream()

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  * Finds the namespaces in which a planned restart can bring deleted records back. Community Edition
  * deletes only a record's index entry, and rebuilds the index from its files at every start.
  *
+ * <p>A namespace is "at risk" if a restarted pod may read its old files. No namespace is at risk if
+ * restarts use a refill, in which the pod starts empty and gets its records from the other nodes.
+ *
  * <p>The servers' counters show whether there were deletes. A restart resets those counters, but it
  * also brings the earlier deleted records back, so the operator needs no history of its own.
  */
@@ -57,9 +60,8 @@ public final class DeletedRecords {
   }
 
   /**
-   * Returns the namespaces that have too few pods for a refill, in which a pod restarts empty and
-   * gets its records from the other nodes. A refill needs more pods than replicas. Caches are left
-   * out.
+   * Returns the namespaces that have too few pods for a refill. A refill needs more pods than
+   * replicas. Caches are left out.
    */
   public static Stream<String> withoutSpareNode(ClusterSpec spec, ObjectNames names) {
     return spec.racks().stream()

@@ -26,8 +26,11 @@ public final class InitializedPods {
   }
 
   /**
-   * Returns which of a rack's pods to list. A pod stays listed when its PVC is replaced, because
-   * the list is the only record that a server may have started on that PVC without the operator.
+   * Returns which of a rack's pods to list. A pod is added once all its PVCs with the marker are in
+   * use, and is removed if one of them is to be wiped.
+   *
+   * <p>A pod stays listed when its PVC is replaced. Its server may have started on the new PVC
+   * without waiting for the operator, and only the list shows that this was possible.
    */
   public static List<String> desired(
       ObservedCluster observed, int rack, List<String> pods, VolumeInitMarker mark) {

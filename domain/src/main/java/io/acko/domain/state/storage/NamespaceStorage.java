@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * @param files the files or devices that the server reads at startup. If a device has a shadow (a
  *     persistent copy), only the shadow is listed
  * @param fileSize the size of each file; empty for devices
- * @param startsEmpty whether {@code cold-start-empty} is set. Every start is a cold start
+ * @param startsEmpty whether {@code cold-start-empty} is set, so that the server ignores its stored
+ *     records. In Community Edition, this applies to every start
  * @param deletedOnRestart whether {@code deleteLocalStorageOnRestart} deletes one of its PVCs
  */
 public record NamespaceStorage(

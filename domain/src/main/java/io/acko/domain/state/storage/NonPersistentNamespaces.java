@@ -58,7 +58,10 @@ public final class NonPersistentNamespaces {
     return Collections.unmodifiableSortedMap(causes);
   }
 
-  /** Compares the storage of each namespace in each rack, and returns its first difference. */
+  /**
+   * Calls {@code difference} with the old and the new storage of each namespace in each rack.
+   * Returns the first result that is not empty for each namespace, by the namespace's name.
+   */
   public static SortedMap<String, String> compare(
       ClusterSpec before,
       ClusterSpec after,

@@ -61,7 +61,9 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
     return object.body().text("spec", "volumeName").filter(name -> !name.isEmpty());
   }
 
-  /** Returns whether a new PVC of this name is erased before its first use. */
+  /**
+   * Returns whether this PVC would be erased before its first use if its StatefulSet recreated it.
+   */
   public boolean isErasedWhenNew(ObservedCluster observed) {
     return RackTopology.of(observed)
         .forRack(rack)
@@ -203,7 +205,10 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
         && !needsMoreThan(observed, allocated);
   }
 
-  /** Returns why the storage driver has not expanded the volume (Kubernetes 1.32). */
+  /**
+   * Returns why the storage driver has not expanded the volume, from the PVC conditions that
+   * Kubernetes 1.32 reports.
+   */
   public Optional<String> resizeError() {
     return condition("ControllerResizeError")
         .or(() -> condition("NodeResizeError"))

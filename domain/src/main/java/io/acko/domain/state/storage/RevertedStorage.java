@@ -51,7 +51,8 @@ public record RevertedStorage(String namespace, String problem) {
             ServerConfig.of(applied, before).hash(observed.names()));
     List<String> pods =
         RackTopology.of(observed).forRack(rack.id()).map(RackStatefulSet::pods).orElse(List.of());
-    // The settings of a removed rack are known only if it was applied in full.
+    // A rack that is removed from the spec falls back to its last fully applied settings, which
+    // also reverts an unfinished edit. The message then advises keeping the rack for now.
     String other =
         spec.rack(rack.id()).isEmpty() ? ", keep its rack until the cluster is Ready" : "";
     List<RevertedStorage> reverted = new ArrayList<>();
@@ -70,6 +71,13 @@ public record RevertedStorage(String namespace, String problem) {
     return reverted.stream();
   }
 
+  /**
+   * Describes how a restart would truncate or drop a data file of the pod; empty if the revert is
+   * allowed for this pod.
+   *
+   * @param written the storage in the rack's ConfigMap, from before the revert
+   * @param desired the storage in the spec, after the revert
+   */
   private static Optional<String> problem(
       ObservedCluster observed,
       DisruptionState state,
@@ -79,7 +87,7 @@ public record RevertedStorage(String namespace, String problem) {
     var node = observed.node(pod).flatMap(AerospikeNodeInfo::namespaces).known();
     var reported = node.map(all -> all.get(desired.name())).map(ObservedNamespace::storage);
     // A node that does not respond is assumed to use the files in the ConfigMap. If it is down, the
-    // revert may be the fix, and is allowed unless the pod may hold an only replica.
+    // revert may be the fix, and is allowed unless the pod may hold a record's only replica.
     boolean down = isDown(observed, pod);
     if (reported.isEmpty()
         && (node.isPresent() || (down && !mayHoldOnlyReplica(observed, state, desired.name())))) {

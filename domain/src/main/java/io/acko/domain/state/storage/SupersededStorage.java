@@ -37,7 +37,10 @@ public final class SupersededStorage {
 
   private SupersededStorage() {}
 
-  /** Returns the annotations that the rack's ConfigMap needs when it has the current spec. */
+  /**
+   * Returns the annotations to write to the rack's ConfigMap. There is one for each configuration
+   * that a pod may still run, except those of the current spec and the applied spec.
+   */
   public static JsonObject annotations(ObservedCluster observed, Rack rack) {
     SortedMap<String, String> files = files(observed, rack.id());
     observed

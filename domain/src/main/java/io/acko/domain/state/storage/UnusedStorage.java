@@ -35,8 +35,9 @@ public record UnusedStorage(ObservedCluster observed, Rack rack) {
   }
 
   /**
-   * Returns whether no pod of the rack can have started. A pod may have a bound PVC, provided that
-   * another of its PVCs is unbound and the bound PVC is compatible with the spec.
+   * Returns whether the storage of the whole rack is unused, because none of its pods can have
+   * started. One unbound PVC is enough to keep a pod from starting. The pod's other PVCs may
+   * therefore be bound, but the bound PVCs must be compatible with the spec.
    */
   public boolean coversRack() {
     if (observed.resource().isHibernatedOrResuming()
@@ -80,8 +81,9 @@ public record UnusedStorage(ObservedCluster observed, Rack rack) {
   }
 
   /**
-   * Returns whether the PVC is unbound only because it is being restored or cloned. Velero restores
-   * the labels of a PVC, and binds it by a selector once its data is copied.
+   * Returns whether the PVC is unbound only because it is being restored or cloned. A PVC that
+   * Velero restores has its original labels, so it looks like a PVC of the operator. It stays
+   * unbound until Velero has copied its data.
    */
   private static boolean awaitsData(ObservedObject pvc) {
     return pvc.body().at("spec", "dataSource").isPresent()

@@ -9,10 +9,13 @@ import java.util.List;
  * Whether a volume with an init or wipe method has yet to be erased, is being erased, or is in use.
  * The state is stored in a PVC annotation, so that a restart does not erase the volume again.
  *
- * <p>Each change has a UID and version precondition, so only one of two concurrent writers
- * succeeds. The {@link VolumeInitMarker} ties the PVC to the pods of the StatefulSet that created
- * it. Those pods wait for the operator before they start, unless they are listed in {@link
- * InitializedPods}. The operator therefore knows whether a server may have used the volume.
+ * <p>Each write of the annotation requires that the PVC's UID and resourceVersion are unchanged, so
+ * only one of two concurrent writers succeeds.
+ *
+ * <p>The StatefulSet puts the same ID on its PVCs and its pods. This ID is the {@link
+ * VolumeInitMarker}, called {@code mark} below. Pods with the marker wait for the operator before
+ * they start, unless they are listed in {@link InitializedPods}. The operator therefore knows
+ * whether a server may have used the volume.
  */
 public sealed interface VolumeInitState {
   /** Why a volume must be erased. */
@@ -31,7 +34,10 @@ public sealed interface VolumeInitState {
     }
   }
 
-  /** Returns the annotation value. */
+  /**
+   * Returns the annotation value, such as {@code new MARK}, {@code initialising MARK POD_UID} or
+   * {@code used POD_UID}.
+   */
   default String text() {
     return switch (this) {
       case Pending(Task task, String mark) -> task.due + " " + mark;

@@ -36,8 +36,8 @@ public record AccessAddressResolver(ObservedCluster observed) {
   private static final int MAX_NODES = 1000;
 
   /**
-   * Returns the placeholder values as space-separated {@code NAME=value} pairs; unknown if any
-   * value is unknown.
+   * Returns the pod's values for the address and port placeholders in aerospike.conf, as
+   * space-separated {@code NAME=value} pairs. The result is unknown if any value is unknown.
    */
   public Reading<String> of(ObservedPod pod) {
     return pairs(

@@ -23,8 +23,10 @@ import java.util.regex.Pattern;
  *
  * @param templateHash see {@link ObjectNames#TEMPLATE_HASH}; empty if it is not known
  * @param revision the StatefulSet's {@code updateRevision}
- * @param adopted declares a pod spec hash of the Go operator equal to a hash of this operator
- * @param blockedNodes the node block list; empty if there is none
+ * @param adopted after a takeover, the pod spec hash of the Go operator and the equivalent hash of
+ *     this operator
+ * @param blockedNodes the Kubernetes nodes of {@code spec.k8sNodeBlockList}, separated by commas;
+ *     empty if there is none
  */
 public record DesiredRevision(
     String image,
@@ -108,7 +110,11 @@ public record DesiredRevision(
         .orElse(pod.revision().image());
   }
 
-  /** Finds a pod that was created while the StatefulSet had a manually changed image. */
+  /**
+   * Returns whether the pod is not from the current pod template, and its image has another server
+   * version than {@code desired}. This detects a pod that was created while the StatefulSet had a
+   * manually changed image, which the pod spec hash does not show.
+   */
   private boolean runsOtherVersion(ObservedPod pod, String desired) {
     return !isTemplateOf(pod) && differInVersion(pod.revision().image(), desired);
   }
@@ -161,8 +167,9 @@ public record DesiredRevision(
   }
 
   /**
-   * Returns whether the pod is up to date but has the pod template of an older operator version. It
-   * is false if the block list differs, because that also changes the revision.
+   * Returns whether the pod is up to date but has the pod template of an older operator version. An
+   * edit of the list of blocked Kubernetes nodes also changes the template, without an operator
+   * upgrade. The result is therefore false if that list differs.
    */
   public boolean hasNewerTemplateThan(ObservedPod pod) {
     return restartReason(pod).isEmpty()

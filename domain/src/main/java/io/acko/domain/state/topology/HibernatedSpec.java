@@ -43,7 +43,9 @@ public final class HibernatedSpec {
   private HibernatedSpec() {}
 
   /**
-   * Returns the observation with the spec that is in effect. Policies see only this observation.
+   * Returns the observation with the spec that the operator applies now. While the cluster is
+   * hibernated or resuming, that spec lacks the postponed edits. Policies see only the returned
+   * observation.
    */
   public static ObservedCluster inEffect(ObservedCluster stored, Instant now) {
     ObservedCluster observed = withRestoredStatus(stored, now);
@@ -145,8 +147,8 @@ public final class HibernatedSpec {
             .appliedSpec(copy)
             .acceptedSpec(Optional.empty())
             .operatorState(status.operatorState().withHibernation(Optional.of(hibernation)));
-    // Also restore that spec.bootstrap is unfinished. With only an applied spec, the status would
-    // claim that the cluster has already run without it.
+    // The initial data restore (spec.bootstrap) may be unfinished. Record that too, because a
+    // status with an applied spec and no such record means that the cluster ran without bootstrap.
     if (BootstrapState.of(observed).filter(state -> !state.hasEnded()).isPresent()) {
       restored.milestones(status.milestones().withUnfinishedBootstrap());
     }

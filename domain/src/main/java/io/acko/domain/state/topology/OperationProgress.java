@@ -42,7 +42,10 @@ public final class OperationProgress {
   private final ObservedCluster observed;
   private final PersistedOperatorState operatorState;
   private final Instant now;
+
+  /** The pods whose restart has not finished, each with its UID from before the restart. */
   private final TreeMap<String, Uid> due = new TreeMap<>();
+
   private final TreeSet<String> completed;
   private final TreeSet<String> failed = new TreeSet<>();
   private final List<String> messages = new ArrayList<>();
@@ -86,6 +89,7 @@ public final class OperationProgress {
                 }));
   }
 
+  /** Returns the state of the operation, updated with the observed pods. */
   private OperationState after(OperationState run) {
     request.pods().stream().filter(name -> !isDesired(name)).forEach(this::reject);
     run.pendingPods().entrySet().stream()
@@ -108,9 +112,10 @@ public final class OperationProgress {
   }
 
   /**
-   * Returns the pods that may be added to the operation. "All pods" means the pods that the cluster
-   * had when the operator first saw the operation. That also covers an operation that ACKO left
-   * unfinished, because ACKO records no pending pods.
+   * Returns the pods that may be added to the operation. A request that names no pods is for all
+   * pods. Those are listed only while no pending pods are recorded, so pods that are added to the
+   * cluster later are not restarted. No pending pods are recorded for a new operation, or for an
+   * operation that the Go operator left unfinished.
    */
   private List<String> candidates(OperationState run) {
     if (!request.pods().isEmpty()) {
@@ -134,6 +139,7 @@ public final class OperationProgress {
     }
   }
 
+  /** Returns the replacement of a pod: the pod with the same name and another UID. */
   private Optional<ObservedPod> other(String name, Uid uid) {
     return observed.pod(name).filter(pod -> !pod.uid().equals(uid));
   }
@@ -156,7 +162,10 @@ public final class OperationProgress {
         .or(pod.readiness()::notReadySince);
   }
 
-  /** Stops the operation, because the next pod would probably fail in the same way. */
+  /**
+   * Stops the operation if a restarted pod has failed to start, because the next pod would probably
+   * fail in the same way.
+   */
   private void stopAt(List<ObservedPod> broken) {
     for (ObservedPod pod : broken) {
       due.remove(pod.name());

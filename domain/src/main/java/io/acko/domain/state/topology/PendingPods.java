@@ -77,7 +77,10 @@ public final class PendingPods {
     return (pod.awaitsNode() ? "provide a Kubernetes node and volumes for " : "fix ") + pod.name();
   }
 
-  /** Adds the pods and Events that can explain a wait. No watch reports their changes. */
+  /**
+   * Extends the query with the pods and Events that can explain why a pod does not run. The
+   * operator must request them explicitly, because no watch reports their changes.
+   */
   public UnwatchedResourceQuery addTo(UnwatchedResourceQuery query) {
     if (observed.resource().deleting()) {
       return query;
@@ -138,7 +141,10 @@ public final class PendingPods {
     return all;
   }
 
-  /** Returns the severity of a wait of this pod, which grows after {@link #NORMAL_WAIT}. */
+  /**
+   * Returns the severity of a wait of this pod, which is {@code INFO} if the pod is terminating or
+   * younger than {@link #NORMAL_WAIT}, and otherwise {@code WARNING}.
+   */
   public static Problem.Severity severityOfWait(ObservedPod pod, Instant now) {
     return pod.terminating()
             || pod.creationTime().filter(time -> now.isBefore(time.plus(NORMAL_WAIT))).isPresent()
@@ -192,6 +198,7 @@ public final class PendingPods {
             "the server closes new connections, probably because its clients have reached proto-fd-max"));
   }
 
+  /** Returns whether the same server container was running when the cluster was last stable. */
   private boolean hasServed(ObservedPod pod) {
     return observed
         .storedState()
@@ -225,6 +232,9 @@ public final class PendingPods {
     return failure(pod, now).or(() -> pending(pod, now)).or(() -> copied(pod, now));
   }
 
+  /**
+   * Reports a pod that waits because its ConfigMap was copied from another Kubernetes namespace.
+   */
   private Optional<Problem> copied(ObservedPod pod, Instant now) {
     return CopiedRack.awaitedBy(observed, pod)
         .map(
@@ -261,6 +271,10 @@ public final class PendingPods {
         problem(reason(pod, found), pod.name(), kubeletWarning(pod).orElse(found.text())));
   }
 
+  /**
+   * Returns the reason to report. A rejected configuration is reported as an ordinary crash, unless
+   * {@link PodFailures#rejection} confirms that the current spec is the cause.
+   */
   private Reason reason(ObservedPod pod, PodProblem found) {
     return found.cause() == Reason.REJECTED_BY_AEROSPIKE
             && PodFailures.rejection(observed, pod).isEmpty()
@@ -418,6 +432,7 @@ public final class PendingPods {
         .orElse(problem);
   }
 
+  /** Returns the API server's own message from a pod creation error. */
   private static String answerIn(String error) {
     return BEFORE_ANSWER.matcher(error).replaceFirst("");
   }
@@ -531,6 +546,10 @@ public final class PendingPods {
     return observed.unwatched().events().getOrDefault(object, List.of()).stream();
   }
 
+  /**
+   * Describes a pod whose server has not started yet. The ConfigMap can list the host names of the
+   * pods that hold records. A pod that is not on that list must first reach one or more of them.
+   */
   private String initialization(ObservedPod pod) {
     boolean mustReachMember =
         observed

@@ -45,8 +45,9 @@ public final class PodFailures {
   }
 
   /**
-   * Returns whether the pod has the configuration and pod spec that the spec produces. It does not
-   * compare with the StatefulSet, which gets a correction only later.
+   * Returns whether the pod has the configuration and pod spec that the spec produces. The pod is
+   * not compared with its StatefulSet, because the StatefulSet still has the old template just
+   * after the user has corrected the spec.
    */
   public static boolean hasRevision(ObservedPod pod, ClusterSpec spec, ObjectNames names) {
     return spec.rack(pod.rack())

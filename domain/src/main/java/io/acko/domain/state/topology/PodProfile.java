@@ -21,7 +21,9 @@ import java.util.Comparator;
  * the StatefulSet and of its PVCs, so it lasts as long as the data.
  */
 public enum PodProfile {
-  /** ACKO created the rack. Its pods get no default that could stop them from running. */
+  /**
+   * The Go operator created the rack. Its pods get no default that could stop them from running.
+   */
   LEGACY(""),
   /** The spec needs root, or has needed it. */
   ROOT("root"),

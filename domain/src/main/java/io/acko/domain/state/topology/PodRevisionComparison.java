@@ -63,9 +63,11 @@ public record PodRevisionComparison(
   }
 
   /**
-   * Returns the revision to compare the pod with. While the StatefulSet and the ConfigMap have
-   * different hashes, every new pod gets a mismatched file. Restarting the pod for that reason
-   * would loop forever.
+   * Returns the revision to compare the pod with, which is normally {@code desired}.
+   *
+   * <p>The StatefulSet and the ConfigMap can have different configuration hashes. Every new pod
+   * then gets a combination of both hashes, looks outdated, and would be restarted endlessly. If
+   * the pod has exactly that combination, the returned revision therefore has it too.
    */
   private static DesiredRevision expected(
       ObservedCluster observed, RackStatefulSet set, DesiredRevision desired, ObservedPod pod) {

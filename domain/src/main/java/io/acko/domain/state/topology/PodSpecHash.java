@@ -23,9 +23,10 @@ import java.util.stream.Stream;
  * of the spec fields that the hash covers. The restart history and the field reference both use
  * this list. The server configuration has its own hash.
  *
- * <p>The hash is frozen: a different hash of the same spec would restart every pod when the
- * operator is upgraded. The hash is computed from the JSON as written, not from the parsed values.
- * A new input must be empty for every spec that does not set the new field.
+ * <p>The computation must never change: a different hash of the same spec would restart every pod
+ * when the operator is upgraded. The hash is computed from the JSON as written, not from the parsed
+ * values. If you add an input, it must be empty for every spec that does not set the new field.
+ * Empty inputs are not hashed, so those specs keep their hash.
  */
 public final class PodSpecHash {
 

@@ -10,10 +10,12 @@ import io.acko.domain.spec.Rack;
 import java.util.Optional;
 
 /**
- * Declares the pod spec hash of ACKO equal to this operator's hash.
+ * Keeps pods from restarting when this operator takes over a cluster from the Go operator (ACKO).
  *
- * <p>ACKO hashes different input, so every pod would be outdated after a takeover. The hash found
- * at takeover is stored on the StatefulSet, unless the spec has changed since ACKO last applied it.
+ * <p>The two operators compute different pod spec hashes for the same spec, so every pod would look
+ * outdated after a takeover. This operator therefore stores both hashes on the StatefulSet, and
+ * treats them as equal. It stores no alias if a hashed field has changed since ACKO last applied
+ * the spec.
  *
  * @param foreign ACKO's hash, which the existing pods have
  * @param own the equivalent hash of this operator

@@ -128,7 +128,10 @@ public record RackStatefulSet(
     return new WriteStep.Scale(object.ref(), replicas, count, WritePrecondition.of(object), reason);
   }
 
-  /** Returns whether its pod template has the two hashes that the spec produces. */
+  /**
+   * Returns whether its pod template has the configuration hash and the pod spec hash that the spec
+   * produces.
+   */
   public boolean hasTemplateOf(ClusterResource resource) {
     ClusterSpec spec = resource.spec();
     JsonObject hashes =

@@ -49,6 +49,9 @@ public record RackTopology(List<RackStatefulSet> statefulSets) {
         object, id, desired, listed ? spec.rackSizes().get(place) : 0, stored);
   }
 
+  /**
+   * Returns the index of a rack in the spec, or the number of racks if the spec does not list it.
+   */
   private static int place(int id, ClusterSpec spec) {
     for (int i = 0; i < spec.racks().size(); i++) {
       if (spec.racks().get(i).id() == id) {
@@ -68,7 +71,10 @@ public record RackTopology(List<RackStatefulSet> statefulSets) {
     return statefulSets.stream().filter(set -> set.name().equals(name)).findFirst();
   }
 
-  /** Returns whether a StatefulSet retains fewer than {@code replicas} pods, or is gone. */
+  /**
+   * Returns whether a StatefulSet is gone, or its {@link RackStatefulSet#retainedReplicas} is less
+   * than {@code replicas}.
+   */
   public boolean isScaledBelow(String name, int replicas) {
     return named(name).filter(set -> set.retainedReplicas() >= replicas).isEmpty();
   }
@@ -78,7 +84,10 @@ public record RackTopology(List<RackStatefulSet> statefulSets) {
     return statefulSets.stream().filter(set -> set.replicas() < set.stableReplicas()).toList();
   }
 
-  /** Returns the names of all pods that the replica counts call for. */
+  /**
+   * Returns the names of all pods that should exist according to {@code spec.replicas} of the
+   * StatefulSets.
+   */
   public List<String> pods() {
     List<String> pods = new ArrayList<>();
     statefulSets.forEach(set -> pods.addAll(set.pods()));
@@ -95,7 +104,10 @@ public record RackTopology(List<RackStatefulSet> statefulSets) {
     return forPod(pod).filter(set -> set.pods().indexOf(pod) >= set.target()).isPresent();
   }
 
-  /** Returns the StatefulSet whose replica count includes the pod. */
+  /**
+   * Returns the StatefulSet of a pod; empty if the pod's ordinal is not below {@code
+   * spec.replicas}.
+   */
   public Optional<RackStatefulSet> forPod(String pod) {
     return statefulSets.stream().filter(set -> set.pods().contains(pod)).findFirst();
   }

@@ -25,14 +25,14 @@ final class ResumeSpec {
 
   /**
    * The top-level fields that decide which pods there are and what they run. They keep the values
-   * with which the cluster stopped.
+   * with which the cluster stopped, except for the parts in {@link #ALWAYS} and {@link #CURES}.
    */
   private static final List<String> HELD =
       Stream.concat(Stream.of("size", "aerospikeConfig"), PodSpecHash.sections().stream()).toList();
 
   /**
-   * The fields whose edits always apply: scheduling, resources, the source of the image, and what
-   * may be deleted or ignored.
+   * The fields whose edits always apply: scheduling, resources, the registry and name of the image,
+   * which PVCs may be deleted, and how many unready pods may be ignored.
    */
   private static final List<Field> ALWAYS =
       concat(
@@ -134,6 +134,7 @@ final class ResumeSpec {
         "localStorageClasses");
   }
 
+  /** Returns whether both images have the same tag and digest. Registry and name may differ. */
   private static boolean isSameServer(Optional<JsonValue> stopped, Optional<JsonValue> requested) {
     String before = stopped.flatMap(JsonValue::asText).orElse("");
     String after = requested.flatMap(JsonValue::asText).orElse("");
@@ -166,6 +167,12 @@ final class ResumeSpec {
     return result;
   }
 
+  /**
+   * Returns {@code into} with the field's value copied from {@code from}, if the field accepts that
+   * edit.
+   *
+   * @param path the rest of the field's path. Each recursive call handles its first segment
+   */
   private static JsonObject take(Field field, String path, JsonObject into, JsonObject from) {
     String[] parts = path.split("\\.", 2);
     String name = parts[0];
@@ -197,6 +204,7 @@ final class ResumeSpec {
     return value.map(one -> object.with(name, one)).orElseGet(() -> object.without(name));
   }
 
+  /** Returns fields that accept any edit. */
   private static List<Field> any(String prefix, String... names) {
     return Stream.of(names).map(name -> new Field(prefix + name, (_, _) -> true)).toList();
   }
