@@ -31,9 +31,10 @@ import java.util.stream.Stream;
  *       steps that depend on it.
  * </ol>
  *
- * <p>Rule 2 ignores optional steps. It also ignores the retry of a failed write, unless the policy
- * depends on that write. The ignored retry is postponed. Otherwise one write that keeps failing
- * would stop a rollout.
+ * <p>Two kinds of earlier step do not delay a result under rule 2, unless its policy depends on
+ * them: optional steps, and retries of failed writes. Such a retry is postponed instead, unless it
+ * is protective or best-effort. Without this exception, one write that keeps failing would stop a
+ * rollout.
  */
 final class PlanBuilder {
   private final ReconcileContext context;
@@ -47,12 +48,20 @@ final class PlanBuilder {
   /** The steps that are left out by rule 3, and hold up the steps that depend on them. */
   private final List<WriteStep> backingOff = new ArrayList<>();
 
+  /** For each policy that needs a later reconcile, the steps that the policy depends on. */
   private final List<List<WriteStep>> unfinishedWork = new ArrayList<>();
+
   private final List<PolicyResult.Wait> waits = new ArrayList<>();
 
   private Optional<Failure> failure = Optional.empty();
+
+  /** The one result in this plan that changes the persisted operator state (rule 2). */
   private Optional<PolicyResult.Apply> exclusive = Optional.empty();
+
+  /** The operator state that the first waiting policy needs to have stored, if any. */
   private Optional<PersistedOperatorState> waitState = Optional.empty();
+
+  /** Whether rule 2 has ended the plan. Only protective steps can still be added. */
   private boolean planClosed;
 
   /**
@@ -83,12 +92,18 @@ final class PlanBuilder {
     this.retries = retries;
   }
 
-  /** Adds steps that run in order, once the earlier writes of these kinds have succeeded. */
+  /**
+   * Adds the policy's steps, which run in order. They run only after the earlier writes that match
+   * {@code dependencies} have succeeded.
+   */
   void add(ReconcilePolicy policy, Dependency... dependencies) {
     evaluate(policy, new Placement(PlannedStep.Role.REQUIRED, List.of(dependencies), true));
   }
 
-  /** Adds steps that each write their own object, and depend on no object of another rack. */
+  /**
+   * Like {@link #add}, but the steps do not depend on each other. A step for one rack also does not
+   * depend on writes for another rack.
+   */
   void addIndependent(ReconcilePolicy policy, Dependency... dependencies) {
     evaluate(policy, new Placement(PlannedStep.Role.REQUIRED, List.of(dependencies), false));
   }
@@ -101,7 +116,11 @@ final class PlanBuilder {
     evaluate(policy, new Placement(PlannedStep.Role.PROTECTIVE, List.of(dependencies), false));
   }
 
-  /** Like {@link #add}, for a disruption that the last accepted spec asks for. */
+  /**
+   * Like {@link #add}, but the policy sees the last accepted spec, and runs even if the current
+   * spec has failed. Unlike with {@link #addProtective}, an earlier wait keeps its steps out of the
+   * plan. Does nothing if no accepted spec is known.
+   */
   void addAccepted(ReconcilePolicy policy, Dependency... dependencies) {
     if (!inEffect.specUnverified()) {
       evaluate(policy, new Placement(PlannedStep.Role.REQUIRED, List.of(dependencies), true, true));
@@ -162,6 +181,7 @@ final class PlanBuilder {
     }
   }
 
+  /** Adds a result that changes the persisted operator state (rule 2). */
   private void addExclusive(Placement placement, PolicyResult.Apply apply) {
     if (placement.protective()) {
       // A protective write that keeps failing holds up only the policies that depend on it.
@@ -243,6 +263,10 @@ final class PlanBuilder {
         || steps.stream().anyMatch(one -> !one.isOptional() && !isRetry(one.step()));
   }
 
+  /**
+   * Returns whether this step and an earlier step of the plan both apply a manifest to the same
+   * object.
+   */
   private boolean isAlreadyApplied(WriteStep step) {
     return step instanceof WriteStep.Apply
         && steps.stream()
@@ -256,6 +280,11 @@ final class PlanBuilder {
     return retries.all().stream().anyMatch(retry -> retry.appliesTo(step));
   }
 
+  /**
+   * Returns whether the step must wait for its own backoff, or for a {@code Retry-After} from the
+   * API server. A protective step waits only for a {@code Retry-After} that concerned the same
+   * object.
+   */
   private boolean mustWait(Placement placement, WriteStep step) {
     return retries.all().stream()
         .anyMatch(

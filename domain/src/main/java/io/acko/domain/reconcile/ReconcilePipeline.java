@@ -59,7 +59,10 @@ import java.util.stream.Stream;
 
 /** Lists what a reconcile does in each mode, in order. {@link PlanBuilder} merges the results. */
 final class ReconcilePipeline {
-  /** What must be in place before a pod is removed, or a running node is reconfigured. */
+  /**
+   * The kinds of write that must have succeeded before a pod is removed, or a running node is
+   * reconfigured.
+   */
   private static final Dependency[] ALL_WRITES = Dependency.values();
 
   private static final ReconcilePolicy VALIDATION = new SpecValidationPolicy();
@@ -111,7 +114,7 @@ final class ReconcilePipeline {
       case ACTIVE -> {
         validate(plan);
         protect(plan);
-        // The policies below wait for migrations. Their waits must not block the policy that speeds
+        // Later policies wait for migrations. Their waits must not block this policy, which speeds
         // up those migrations.
         plan.addProtective(new MigrationSpeedPolicy());
         // This runs before every policy that can wait for the lost pod.
@@ -176,7 +179,10 @@ final class ReconcilePipeline {
     plan.addAccepted(new LostPodPolicy(), FINALIZER, PDB, FENCE);
   }
 
-  /** Protects the database from deleted objects while {@link #converge} cannot restore them. */
+  /**
+   * Restores deleted objects from an earlier spec. Normally {@link #converge} recreates them, but
+   * it cannot do so while the current spec is not being applied.
+   */
   private static void repair(PlanBuilder plan) {
     if (!plan.removesPod()) {
       plan.addProtective(RepairPolicy::dependencies);
@@ -243,8 +249,8 @@ final class ReconcilePipeline {
     // This runs before restarts, because a dynamic change can make a restart unnecessary.
     plan.add(new DynamicConfigPolicy(), ALL_WRITES);
     plan.add(new RollingRestartPolicy(), ALL_WRITES);
-    // This follows the rolling restart, because a resume may need its repairs. A hibernation starts
-    // only when the other changes have finished.
+    // This follows RollingRestartPolicy, because a resume from hibernation may need that policy to
+    // repair pods. A hibernation starts only when the other changes have finished.
     plan.add(HIBERNATION, ALL_WRITES);
     plan.add(new ScaleDownPolicy(), ALL_WRITES);
     // A one-time operation must not delay a change of the spec.

@@ -60,8 +60,8 @@ public final class ReconcilePlanner {
   /**
    * Creates a planner.
    *
-   * @param operatorVersion part of the input fingerprint, so an upgrade resets an open circuit
-   *     breaker
+   * @param operatorVersion the version of this operator. When it changes, an open circuit breaker
+   *     is reset
    * @param defaultConfig the circuit breaker settings that apply unless the spec overrides them
    */
   public ReconcilePlanner(
@@ -99,7 +99,8 @@ public final class ReconcilePlanner {
   }
 
   /**
-   * Returns the plan that follows an earlier reconcile.
+   * Like {@link #plan(ObservedCluster, Instant)}, but uses what earlier reconciles of the cluster
+   * have kept in memory.
    *
    * @param cache results to reuse; new ones are added to it
    * @param earlier the writes that the previous reconcile left backing off
@@ -163,6 +164,10 @@ public final class ReconcilePlanner {
         decision.retries());
   }
 
+  /**
+   * Plans a reconcile that does not apply the current spec. It protects the running cluster with
+   * the last valid spec, and also repairs the cluster unless it is paused or being deleted.
+   */
   private static ReconcileDecision suspend(
       ReconcileMode mode,
       ReconcileContext context,
@@ -175,7 +180,9 @@ public final class ReconcilePlanner {
   }
 
   /**
-   * Returns the closed PDB if this reconcile must find out whether an admission policy denies it.
+   * Returns a write of the closed PDB, which is a PDB that allows no evictions. The caller sends it
+   * as a dry run, to find out whether an admission policy denies such a PDB. The result is empty if
+   * this reconcile needs no such test.
    */
   public Optional<WriteStep.Apply> closedPdbToDryRun(ReconcileDecision decision) {
     return PdbClosingCheck.dryRun(decision);
@@ -218,6 +225,8 @@ public final class ReconcilePlanner {
       PlanBuilder results,
       CircuitBreakerTransition breaker) {
     ObservedCluster observed = context.observed();
+    // This state is stored even if a step fails. If no policy provides a state, a disruption that
+    // is recorded but has not started is cancelled.
     PersistedOperatorState always =
         results.stateAlways().orElseGet(inEffect::withRecordedCancelled);
     return new ReconcileDecision(

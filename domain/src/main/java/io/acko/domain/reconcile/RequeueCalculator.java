@@ -55,6 +55,10 @@ final class RequeueCalculator {
 
   private RequeueCalculator() {}
 
+  /**
+   * Returns the earliest time at which anything needs a reconcile. {@link Requeue#or} selects the
+   * earlier of two times, and {@link Requeue#ON_CHANGE} sets no timer.
+   */
   static Requeue of(
       ReconcileDecision decision,
       List<StepOutcome> outcomes,
@@ -68,8 +72,8 @@ final class RequeueCalculator {
           case BreakerOpenState open -> Requeue.at(open.nextTrial());
           case BreakerHalfOpenState _ -> Requeue.at(now.plus(delays.pollInterval()));
         };
-    // Every reconcile would repeat the failed write, so the nodes are not polled until its backoff
-    // ends.
+    // While the spec is not being applied, every reconcile would repeat a write that has failed. No
+    // reconcile is then scheduled to poll the nodes, so that the write's backoff takes effect.
     boolean backsOff =
         !(decision.mode() instanceof ReconcileMode.Active)
             && StepOutcomes.failure(outcomes).isPresent();
@@ -118,7 +122,10 @@ final class RequeueCalculator {
     return atLeast.compareTo(STABLE_POLL_INTERVAL) > 0 ? STABLE_POLL_INTERVAL : atLeast;
   }
 
-  /** Schedules the stability confirmation, which the PDB waits for before it allows evictions. */
+  /**
+   * The operator lets the PDB allow evictions only after the cluster has stayed stable for some
+   * time. Schedules the reconcile that confirms this.
+   */
   private static Requeue stabilityConfirmation(
       ReconcileDecision decision, ClusterStatus status, Instant now, ReconcileDelays delays) {
     Duration window = delays.stabilityWindow(decision.observed().resource());
@@ -128,8 +135,8 @@ final class RequeueCalculator {
 
   /**
    * Requeues at once after a restart or removal was recorded, or after the PDB began to block
-   * evictions for it. The cluster may already have been stable for long enough to proceed. The age
-   * limit prevents a fast loop if another controller keeps reverting the PDB.
+   * evictions for it. The cluster may already have been stable for long enough to proceed. {@link
+   * #MAX_RECORD_AGE} prevents a fast loop if another controller keeps reverting the PDB.
    */
   private static Requeue nextDisruptionPhase(
       ReconcileDecision decision, List<StepOutcome> outcomes, ClusterStatus status, Instant now) {
@@ -151,6 +158,10 @@ final class RequeueCalculator {
             .map(_ -> now.plus(AFTER_WRITE)));
   }
 
+  /**
+   * Schedules a reconcile for the time at which a pod on a lost Kubernetes node is due for
+   * replacement.
+   */
   private static Requeue lostPodDue(ReconcileDecision decision, ClusterStatus status, Instant now) {
     ObservedCluster observed =
         decision.specAccepted() ? decision.observed() : decision.observed().withLastValidSpec();
@@ -195,7 +206,11 @@ final class RequeueCalculator {
         : Requeue.ON_CHANGE;
   }
 
-  /** Returns whether the cluster is complete, or is stable while its spec is not applied. */
+  /**
+   * Returns whether {@link #STABLE_POLL_INTERVAL} is often enough. Normally the phase must be
+   * {@code Completed}. While the operator does not apply the spec, for example during a pause, the
+   * cluster must be stable and need no writes.
+   */
   private static boolean isIdle(ReconcileDecision decision, ClusterStatus status) {
     if (decision.mode() instanceof ReconcileMode.Active) {
       return status.phase().equals(Optional.of(ClusterPhase.COMPLETED));
@@ -209,7 +224,10 @@ final class RequeueCalculator {
         && status.size() == status.pods().size();
   }
 
-  /** No watch event reports a change of an Aerospike node or of a Kubernetes node. */
+  /**
+   * Returns whether the pod's Aerospike node or Kubernetes node must be polled. No watch event
+   * reports their changes.
+   */
   private static boolean needsPolling(ObservedPod pod) {
     return pod.ready()
         || pod.isServerStarted()
@@ -217,7 +235,10 @@ final class RequeueCalculator {
         || pod.server() == ServerContainerState.UNKNOWN;
   }
 
-  /** Batches reconciles, because a CPU wake-up costs several times more than one reconcile. */
+  /**
+   * Rounds the time down to a multiple of {@link #BATCH_INTERVAL}, so that many clusters are
+   * reconciled together. Waking up the CPU costs several times more than one reconcile.
+   */
   private static Instant alignedToBatch(Instant latest) {
     long second = latest.getEpochSecond();
     return Instant.ofEpochSecond(second - Math.floorMod(second, BATCH_INTERVAL.toSeconds()));

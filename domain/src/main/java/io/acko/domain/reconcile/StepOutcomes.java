@@ -36,8 +36,9 @@ final class StepOutcomes {
   }
 
   /**
-   * Returns the target and the error of the first step that failed or was deferred. A leftover
-   * preflight pod is ignored, because it protects nothing.
+   * Returns the target and the error of the first step that failed or was deferred. The text is
+   * used to report that the running pods are not fully protected. A step for a preflight pod is
+   * ignored, because it does not affect that protection.
    */
   static Optional<String> describeFailure(ReconcileDecision decision, List<StepOutcome> outcomes) {
     List<WriteStep> steps = decision.plan().inRunOrder(outcomes);
@@ -56,8 +57,9 @@ final class StepOutcomes {
   }
 
   /**
-   * Returns whether the plan has fences and all of them were written. A fence is an annotation that
-   * makes the delayed write of a cancelled disruption fail.
+   * Returns whether the plan has fences and all of them were written. When the operator cancels a
+   * pod restart or removal, its request may still be on its way. A fence is an annotation that
+   * changes the target's resourceVersion, so that the request fails.
    */
   static boolean fenced(ReconcileDecision decision, List<StepOutcome> outcomes) {
     List<WriteStep> steps = decision.plan().inRunOrder(outcomes);

@@ -22,7 +22,11 @@ public record AccessAddressSource(AccessAddressType type, Origin origin, boolean
     LOAD_BALANCER
   }
 
-  /** Parses one access type of {@code aerospikeNetworkPolicy}; absent if it is unknown. */
+  /**
+   * Parses one access type of {@code aerospikeNetworkPolicy}; absent if it is unknown.
+   *
+   * @param via the type of the per-pod Services
+   */
   static Optional<AccessAddressSource> read(
       AccessAddressType accessType, JsonObject policy, NetworkSettings.ServiceType via) {
     String type = policy.text(accessType.field()).orElse("pod");

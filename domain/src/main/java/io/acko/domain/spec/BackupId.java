@@ -38,6 +38,7 @@ public record BackupId(String text) implements Comparable<BackupId> {
   /** Parses an id; empty if it is malformed. */
   public static Optional<BackupId> parse(String text) {
     try {
+      // startedAt() is called only to check the time: it throws if the time cannot be parsed.
       return Optional.of(new BackupId(text))
           .filter(id -> FORM.matcher(text).matches() && id.startedAt().isAfter(Instant.MIN));
     } catch (DateTimeParseException _) {

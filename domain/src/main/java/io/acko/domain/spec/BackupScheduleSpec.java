@@ -25,16 +25,20 @@ public record BackupScheduleSpec(
   /** Label of an AerospikeBackup: the name of the schedule whose retention may delete it. */
   public static final String LABEL = PersistedKey.BACKUP_SCHEDULE.key();
 
-  /** Annotation of a schedule: the ID of a backup whose data a person has confirmed. */
+  /**
+   * Annotation of a schedule. If a backup has far fewer records than an earlier one, the user
+   * confirms that this is expected by setting the annotation to the backup's ID. See {@link
+   * Retention}.
+   */
   public static final String CONFIRM = PersistedKey.CONFIRM_BACKUP.key();
 
   /** The tolerated drop in the number of records, in percent, if no schedule sets a valid value. */
   public static final int DEFAULT_MAX_RECORD_DROP_PERCENT = 33;
 
   /**
-   * {@code spec.retention}. A backup that exceeds either limit is deleted, unless it is the last
-   * good backup or a restore still needs it. Nothing is deleted while the newest backup waits for
-   * confirmation.
+   * {@code spec.retention}. A backup that exceeds {@code maxCount} or {@code maxAge} is deleted,
+   * unless it is the last good backup or a restore still needs it. Nothing is deleted while the
+   * newest backup waits for confirmation.
    *
    * @param maxCount the number of complete backups to keep
    * @param maxAge {@code maxAgeDays}: the age at which a backup is deleted

@@ -34,7 +34,12 @@ public record BootstrapSettings(
         .orElse("spec.bootstrap.restoreFrom");
   }
 
-  /** Returns the spec of the AerospikeRestore. */
+  /**
+   * Returns the spec of the AerospikeRestore that loads the data into the new cluster.
+   *
+   * @param mayStartEmpty whether the cluster may start without data if the source has no backup;
+   *     ignored if {@code backupId} is set
+   */
   public JsonObject restoreSpec(String clusterName, boolean mayStartEmpty) {
     return JsonObject.build()
         .put("clusterName", clusterName)

@@ -31,8 +31,14 @@ public record ClusterDefaults(String clusterName, int version) {
   }
 
   /**
-   * Returns whether pods prefer different machines, request resources, and use one address of their
-   * host.
+   * Returns whether the pods get these three defaults:
+   *
+   * <ul>
+   *   <li>An anti-affinity that prefers different Kubernetes nodes and zones.
+   *   <li>CPU and memory requests for the server.
+   *   <li>With {@code hostNetwork}, the server advertises only its pod IP instead of every
+   *       interface.
+   * </ul>
    */
   public boolean protectsPods() {
     return version >= FIRST;

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
  * still unset.
  */
 public final class EffectiveSpec {
+  /** The fields in which {@code overrides} replaces the template's whole value, without merging. */
   private static final List<String> REPLACED_FIELDS =
       List.of(
           "image",
@@ -28,7 +29,7 @@ public final class EffectiveSpec {
   private EffectiveSpec() {}
 
   /**
-   * Returns the effective spec. It accepts any two documents.
+   * Returns the effective spec. Neither the spec nor the template has to be valid.
    *
    * @param template the spec of the template; empty if the cluster has no template
    */
@@ -38,9 +39,10 @@ public final class EffectiveSpec {
   }
 
   /**
-   * Writes the default exporter image into the spec, unless it is the Go operator's default. The
-   * hash that decides whether pods restart is computed only from the spec, so it would otherwise
-   * miss the different image.
+   * Writes the cluster's default exporter image into a spec that enables monitoring and names no
+   * image. The hash that decides whether pods restart is computed only from the spec, so the spec
+   * must show the image. The Go operator's default is not written, because a missing image already
+   * means that default.
    */
   private static JsonObject withExporterImage(JsonObject spec, ClusterDefaults defaults) {
     JsonObject monitoring = spec.map("monitoring");

@@ -11,7 +11,8 @@ import java.util.Optional;
 /**
  * The top-level fields of the spec that configure addresses, Services and network policies.
  *
- * @param advertised from {@code aerospikeNetworkPolicy}, in the order of {@link AccessAddressType}
+ * @param advertised the addresses that each Aerospike node advertises to clients. They come from
+ *     {@code aerospikeNetworkPolicy}, in the order of {@link AccessAddressType}
  * @param ingressBandwidth {@code bandwidthConfig.ingress}, a Kubernetes quantity
  * @param egressBandwidth {@code bandwidthConfig.egress}, a Kubernetes quantity
  * @param policyKind from {@code networkPolicyConfig}; absent unless it is enabled
@@ -120,7 +121,8 @@ public record NetworkSettings(
 
   /**
    * Returns the address ranges that the network policy must admit for external clients. The result
-   * is empty if the user has listed address ranges in {@code allowedClients}.
+   * is empty if there is no LoadBalancer or NodePort Service, or if the user has listed address
+   * ranges in {@code allowedClients}.
    */
   public List<String> externalClients() {
     boolean listed =

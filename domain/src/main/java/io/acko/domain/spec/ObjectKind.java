@@ -27,8 +27,8 @@ public enum ObjectKind {
       BackupKind.API_VERSION, BackupKind.SCHEDULE.kind(), BackupKind.SCHEDULE.plural());
 
   /**
-   * Kinds whose CRDs may not be installed. They are not among the watched objects of a cluster, but
-   * read when a reconcile needs them.
+   * The kinds that are not among the watched objects of a cluster. They are read when a reconcile
+   * needs them. Their CRDs may not be installed.
    */
   private static final Set<ObjectKind> UNWATCHED =
       EnumSet.of(
@@ -82,7 +82,10 @@ public enum ObjectKind {
     return plural;
   }
 
-  /** Returns whether this kind has an informer, but its CRD might not be installed. */
+  /**
+   * Returns whether this kind has an informer, but its CRD might not be installed. The backup kinds
+   * have informers too, although they are not among the {@link #watched} objects of a cluster.
+   */
   public boolean mayBeUninstalled() {
     return this == CILIUM_NETWORK_POLICY || BackupKind.of(kind).isPresent();
   }

@@ -44,13 +44,19 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   /** PVC annotation: whether a server may have written to the volume. */
   public static final String VOLUME_STATE = PersistedKey.VOLUME_STATE.key();
 
-  /** Pod annotation: the id that marks the PVCs of its StatefulSet for initialization. */
+  /**
+   * Pod annotation: an ID that shows which PVCs the operator may erase with an init or wipe method.
+   * The StatefulSet puts the same ID on those PVCs.
+   */
   public static final String VOLUME_INIT_ID = PersistedKey.VOLUME_INIT_ID.key();
 
   /** Pod annotation: the init or wipe command to run on its volumes before the server starts. */
   public static final String VOLUME_INIT_COMMAND = PersistedKey.VOLUME_INIT_COMMAND.key();
 
-  /** Pod annotation: the Kubernetes namespace from which its rack's ConfigMap was copied. */
+  /**
+   * Annotation of a pod that a tool such as Velero has copied to another Kubernetes namespace. The
+   * value is the namespace from which the ConfigMap of the pod's rack was copied.
+   */
   public static final String COPIED_FROM = PersistedKey.COPIED_FROM.key();
 
   public static final String CONFIG_HASH = PersistedKey.CONFIG_HASH.key();
@@ -59,14 +65,16 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   public static final String DYNAMIC_CONFIG_RUN_ID = PersistedKey.DYNAMIC_CONFIG_RUN_ID.key();
 
   /**
-   * An annotation that the operator writes only to change an object's resourceVersion. The API
-   * server then rejects a delayed request of a cancelled disruption (ADR 0047).
+   * An annotation that the operator writes after it has cancelled a disruption, such as a pod
+   * restart. A request for that disruption may still be on its way. Writing the annotation changes
+   * the object's resourceVersion, so the API server rejects that request (ADR 0047).
    */
   public static final String FENCED_VERSION = PersistedKey.FENCED_VERSION.key();
 
   /**
    * StatefulSet annotation: the UID and generation that the StatefulSet had when the operator
-   * applied its manifest again.
+   * applied its manifest again to undo a change. If the generation stays the same, a mutating
+   * webhook has repeated the change, and the operator stops writing.
    */
   public static final String REAPPLIED_GENERATION = PersistedKey.REAPPLIED_GENERATION.key();
 
@@ -180,7 +188,10 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
    */
   private static final Pattern PREFLIGHT_POD = Pattern.compile(".+-preflight-[0-9a-f]{16}");
 
-  /** Creates the names with ACKO's default {@code cluster-name}, the name of the resource. */
+  /**
+   * Creates the names with the Go operator's default {@code cluster-name}, the name of the
+   * resource.
+   */
   public ObjectNames(ClusterKey cluster) {
     this(cluster, ClusterDefaults.latest(cluster.name()));
   }
@@ -205,7 +216,7 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
       case SERVICE ->
           List.of(headlessService(), seedService(), metricsService()).contains(ref)
               || ref.name().matches(Pattern.quote(cluster.name()) + "-\\d+-\\d+-pod");
-      case POD_DISRUPTION_BUDGET -> // ACKO also creates one per rack.
+      case POD_DISRUPTION_BUDGET -> // The Go operator also creates one per rack.
           ref.name().matches(Pattern.quote(cluster.name()) + "(-\\d+)?-pdb");
       case NETWORK_POLICY, CILIUM_NETWORK_POLICY -> ref.equals(networkPolicy(ref.kind()));
       case SERVICE_MONITOR -> ref.equals(serviceMonitor());
@@ -333,8 +344,8 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   }
 
   /**
-   * Returns both DNS names under which running servers may know a pod; ACKO appends the default
-   * domain.
+   * Returns both DNS names under which running servers may know a pod: the name from this operator,
+   * and the name from the Go operator, which ends in {@code .cluster.local}.
    */
   public List<String> podAddresses(String pod) {
     return List.of(podAddress(pod), podAddress(pod) + ".cluster.local");

@@ -37,6 +37,8 @@ final class AcceptedSpecTracker {
     if (!allServeWith(applied)) {
       return false;
     }
+    // Keep the stored answer if this observation cannot show a failure: it is outdated by a write,
+    // has no servers, or lacks pods because a StatefulSet was deleted or scaled down.
     boolean hasEvidence =
         !input.changedObjects()
             && !accepted.servers().isEmpty()
@@ -44,6 +46,8 @@ final class AcceptedSpecTracker {
     if (!hasEvidence) {
       return before.milestones().acceptedSpecFails();
     }
+    // The last condition prevents a return to the applied spec if that would truncate or drop data
+    // files that now hold records.
     return (isUnwritten(accepted, applied) || failsOnPod(accepted, applied))
         && RevertedStorage.find(applied, input.operatorState().disruption()).findAny().isEmpty();
   }

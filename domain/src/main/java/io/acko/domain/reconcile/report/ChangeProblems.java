@@ -39,7 +39,7 @@ final class ChangeProblems {
 
   private ChangeProblems() {}
 
-  /** Returns what blocks the next disruption. */
+  /** Returns what blocks the next disruption, which is a restart, removal or stop of a pod. */
   static Optional<Problem> blocked(StatusInput input) {
     Optional<Disruption> started =
         input
@@ -89,7 +89,10 @@ final class ChangeProblems {
     return Optional.empty();
   }
 
-  /** Reports recreated pods that fail to start, because the next pod would fail too. */
+  /**
+   * Reports recreated pods that fail to start. The rolling restart then stops, because the next pod
+   * would fail too.
+   */
   private static Optional<Problem> restartFailure(StatusInput input, Disruption disruption) {
     List<ObservedPod> failed =
         input.observed().pods().stream()
@@ -130,9 +133,11 @@ final class ChangeProblems {
 
   /**
    * Reports that the PDB refuses drains because an eviction could lose data or stop writes. The
-   * operator cannot see whether a drain is waiting, so it always reports this. The command in the
-   * message depends on the status, so it is computed from {@code next}, the status that is about to
-   * be written.
+   * operator cannot see whether a drain is waiting, so it reports this even without a drain.
+   *
+   * <p>The message can include a command with which the user accepts data loss. That command
+   * contains an ID that depends on the status, so the ID is computed from {@code next}, the status
+   * that is about to be written.
    */
   static Optional<Problem> refusedDrains(StatusInput input, ClusterStatus next) {
     ObservedCluster observed = input.inEffect();
@@ -151,6 +156,11 @@ final class ChangeProblems {
         .map(message -> new Problem(Reason.EVICTION_WOULD_LOSE_DATA, message));
   }
 
+  /**
+   * Reports a change that has made no progress for too long.
+   *
+   * @param activity the reason of the phase, which the message quotes if {@code blocked} is empty
+   */
   static Optional<Problem> overdue(
       StatusInput input, PlannedChange planned, Optional<Problem> blocked, String activity) {
     boolean waits = blocked.filter(wait -> !wait.is(Category.EXPECTED_WAIT)).isPresent();

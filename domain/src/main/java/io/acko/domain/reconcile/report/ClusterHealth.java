@@ -221,7 +221,10 @@ record ClusterHealth(
     };
   }
 
-  /** A node disallows migrations from a membership change until it has rebalanced. */
+  /**
+   * Returns whether the node is in an intact cluster of this size and has rebalanced. After a
+   * membership change, a node allows migrations again only when it has rebalanced.
+   */
   private static boolean isMemberOf(int size, AerospikeNodeInfo node) {
     return node.membership().size().is(size)
         && node.membership().integrity().is(true)

@@ -75,6 +75,8 @@ final class ConditionCalculator {
             || plannedDowntime;
     put(
         type,
+        // A problem normally makes its condition True. ACLSynced has the opposite meaning, and
+        // planned downtime is not reported as a failure.
         Status.of(type != ConditionType.ACL_SYNCED && !plannedDowntime),
         first.reason().text(),
         complete ? first.message() : Problem.describe(problems));
@@ -89,7 +91,8 @@ final class ConditionCalculator {
     }
     String count = next.health() + " pods ready";
     boolean available = health.ready() > 0;
-    // A server that has lost its cluster still passes its readiness probe.
+    // A server that is in no cluster refuses clients, but still passes its readiness probe. The
+    // number of ready pods alone therefore cannot decide Available.
     next.problem(Reason.CLUSTER_INCOMPLETE)
         .ifPresentOrElse(
             outage ->
@@ -114,6 +117,7 @@ final class ConditionCalculator {
     put(
         ConditionType.READY,
         ready,
+        // In the phase Completed, only stop-writes can make Ready false.
         phase.phase() == ClusterPhase.COMPLETED
             ? ConditionType.STOP_WRITES.text()
             : phase.phase().text(),

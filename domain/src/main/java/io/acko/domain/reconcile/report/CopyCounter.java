@@ -32,9 +32,10 @@ import java.util.stream.Stream;
  * acting master, or a replica with no migration pending (server 8.1.2). Each listed partition
  * normally counts as one complete copy.
  *
- * <p>An acting master can be incomplete if all replicas had left or the cluster was split. The maps
- * do not show that. The class infers it from the nodes that left since the cluster was last stable,
- * and then reports the count as unknown.
+ * <p>The acting master is the server that currently takes the writes of a partition. It can lack
+ * records if all replicas had left or the cluster was split. The maps do not show that. The class
+ * infers it from the nodes that left since the cluster was last stable, and then reports the count
+ * as unknown.
  */
 final class CopyCounter {
   private final StatusInput input;
@@ -139,15 +140,16 @@ final class CopyCounter {
     if (all.signum() == 0) {
       return new Copies.Unknown("no server reports a partition");
     }
+    // This is the number of copies of the partition that has the fewest.
     int complete = (int) Stream.of(moreThan).filter(all::equals).count();
     if (complete > 1) {
       return uncounted.isEmpty()
           ? new Copies.Counted(complete, medium, List.of())
           : new Copies.Unknown(uncounted.getFirst() + " may be running outside the cluster");
     }
-    // A migrating server also counts as a sole holder. After a network split that the operator
-    // missed, the server may have the only copy of a write, even if its map does not list the
-    // partition.
+    // A sole holder is a server with the only complete copy of some partition. A migrating server
+    // counts as one too. After a network split that the operator missed, the server may have the
+    // only copy of a write, even if its map does not list the partition.
     List<String> soleHolders =
         maps.entrySet().stream()
             .filter(
@@ -215,6 +217,10 @@ final class CopyCounter {
         && observed.pod(name).filter(pod -> isSameRun(pod, stable)).isPresent();
   }
 
+  /**
+   * Returns whether the server container is known not to have restarted since the cluster was last
+   * stable.
+   */
   private static boolean isSameRun(ObservedPod pod, StableClusterSnapshot stable) {
     Optional<String> run = pod.containers().containerRunId();
     return run.isPresent() && run.get().equals(stable.storage().containers().get(pod.name()));

@@ -84,6 +84,8 @@ final class DataProblems {
             ? Problem.Severity.INFO
             : Problem.Severity.CRITICAL;
     ClusterKey key = input.observed().resource().key();
+    // The incident lasts while nodes are listed as lost and the cluster has not been stable since
+    // the loss. Afterwards the problem remains as a warning.
     boolean lasts =
         !state.lostNodes().isEmpty()
             && state.lastStable().filter(stable -> stable.since().isAfter(loss.time())).isEmpty();
@@ -101,6 +103,7 @@ final class DataProblems {
                     "acko restore %s -n %s".formatted(key.name(), key.namespace())));
   }
 
+  /** Returns whether the user has accepted data loss in all these Aerospike namespaces. */
   private static boolean isAccepted(StatusInput input, List<String> namespaces) {
     return namespaces.stream().allMatch(DataLossOverride.of(input.observed().resource())::covers);
   }
@@ -133,6 +136,10 @@ final class DataProblems {
     return !sizes.isEmpty() && sizes.stream().allMatch(size -> size >= servers.size());
   }
 
+  /**
+   * Reports the Aerospike nodes that have left, or that records are unavailable if those nodes may
+   * hold all their replicas.
+   */
   private static Optional<Problem> lostNodes(
       StatusInput input, List<Problem> podProblems, PlannedChange planned) {
     ClusterResource resource = input.inEffect().resource();

@@ -35,6 +35,7 @@ final class DeletedPvcProblems {
     if (deleted.isEmpty()) {
       return List.of();
     }
+    // The lowest replication factor of any namespace, but at most the number of pods.
     int replicas =
         ReplicationFactors.of(observed.spec()).byNamespace().values().stream()
             .reduce(observed.pods().size(), Math::min);
@@ -61,6 +62,7 @@ final class DeletedPvcProblems {
         .anyMatch(entry -> pod.uid().equals(entry.pods().get(pod.name())));
   }
 
+  /** Returns the advice for a cluster in which every record has a second replica. */
   private static String replace(ObservedCluster observed, List<Pvc> deleted) {
     ClusterKey key = observed.resource().key();
     String pods =
@@ -69,6 +71,7 @@ final class DeletedPvcProblems {
         .formatted(key.name(), key.namespace(), pods);
   }
 
+  /** Returns the advice for a cluster in which the PVC may hold the only copy of some records. */
   private static String retain(ObservedCluster observed, Pvc pvc) {
     if (pvc.isErasedWhenNew(observed) || pvc.volumeName().isEmpty()) {
       return "take a backup, delete the pod, and restore the backup";

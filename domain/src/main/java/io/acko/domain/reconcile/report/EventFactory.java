@@ -39,7 +39,11 @@ public final class EventFactory {
 
   private EventFactory() {}
 
-  /** Creates the event for a circuit breaker transition. */
+  /**
+   * Creates the event for a circuit breaker transition.
+   *
+   * @param input identifies the spec, template and operator version; used in deduplication keys
+   */
   public static ClusterEvent of(CircuitBreakerEvent event, ClusterResource resource, String input) {
     return switch (event) {
       case CircuitBreakerEvent.Opened opened -> opened(opened, resource.key(), input);
@@ -171,7 +175,8 @@ public final class EventFactory {
   }
 
   /**
-   * Creates the event for a step that gives a StatefulSet a revision whose preflight was skipped.
+   * Creates a warning if the step writes a change to a StatefulSet although the preflight was
+   * skipped. The preflight tests a change in a separate pod before the rollout.
    */
   public static Optional<ClusterEvent> preflightSkipped(WriteStep step, ObservedCluster observed) {
     if (!(step instanceof WriteStep.Apply) || step.target().kind() != ObjectKind.STATEFUL_SET) {
@@ -212,6 +217,7 @@ public final class EventFactory {
             paused ->
                 events.add(
                     transition(Severity.NORMAL, "ReconciliationPaused", paused.message(), before)));
+    // The statuses are swapped here, to find a pause that has ended.
     becameTrue(after, before, ConditionType.RECONCILIATION_PAUSED)
         .ifPresent(
             paused ->
@@ -255,8 +261,8 @@ public final class EventFactory {
 
   /**
    * Returns the time of the previous status write, for deduplication keys. If a status write fails,
-   * the next reconcile gets the same key and emits no duplicate. The time of a new condition would
-   * differ in each attempt.
+   * the next reconcile gets the same key and emits no duplicate. The transition time of a new
+   * condition is not suitable for the key, because it differs in each attempt.
    */
   static String lastStatusWrite(ClusterStatus before) {
     return before.lastReconcileTime().map(Instant::toString).orElse("never");

@@ -54,8 +54,9 @@ final class FeatureProblems {
   }
 
   /**
-   * Returns whether the next reconcile must read the monitoring objects, even if only to delete
-   * them.
+   * Returns whether the next reconcile must read the ServiceMonitor and the PrometheusRule, which
+   * are not watched. That is needed if the spec requests one of them, or if one from an earlier
+   * spec may still have to be deleted.
    */
   static boolean hasMonitoringObjects(StatusInput input) {
     ClusterResource resource = input.observed().resource();

@@ -119,6 +119,7 @@ final class HoldProblem {
             .formatted(ChangeProgress.text(limit));
   }
 
+  /** Returns the advice: what the user can do to end the hold. */
   private static String waysOut(StatusInput input, List<String> absent) {
     ObservedCluster observed = input.observed();
     String pods = String.join(", ", absent);

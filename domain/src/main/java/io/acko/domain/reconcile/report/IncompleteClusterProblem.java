@@ -69,6 +69,10 @@ final class IncompleteClusterProblem {
             "bring the missing pods back. Only if a volume is permanently lost, give up its records by deleting its PVC and its pod"));
   }
 
+  /**
+   * Returns whether the server is in no cluster, although it has run for longer than {@link
+   * #TIME_TO_JOIN}.
+   */
   private static boolean hasGivenUp(AerospikeNodeInfo node) {
     return node.membership().key().is(ObservedMembership.NO_CLUSTER)
         && node.host().uptime().map(time -> time.compareTo(TIME_TO_JOIN) > 0).is(true);

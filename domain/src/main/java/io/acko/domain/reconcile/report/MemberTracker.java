@@ -26,7 +26,10 @@ import java.util.stream.Stream;
  */
 final class MemberTracker {
   private final ObservedCluster observed;
+
+  /** The operator state before and after this reconcile. */
   private final List<PersistedOperatorState> states;
+
   private final Instant now;
 
   /** The entries before this observation, for the pods that the StatefulSets still include. */
@@ -80,8 +83,9 @@ final class MemberTracker {
     return Optional.of(joined.after(State.JOINED, now));
   }
 
+  /** Returns the state of a listed member whose pod is gone or does not pass {@link #hasJoined}. */
   private State state(String name, Member member) {
-    // A kubelet that does not report is no evidence that its server has stopped.
+    // If the kubelet is unreachable, the container state is UNKNOWN, and the server may still run.
     Optional<ObservedPod> pod =
         running(name, member.pod())
             .filter(one -> one.isServerStarted() || one.server() == ServerContainerState.UNKNOWN);
@@ -92,6 +96,7 @@ final class MemberTracker {
       return State.UNREACHABLE;
     }
     if (pod.get().server() == ServerContainerState.UNKNOWN) {
+      // Add 1 for this node. It responds, but respondingMembers() lists only ready servers.
       return hasMajority(name, respondingMembers().count() + 1) ? State.JOINED : State.SPLIT;
     }
     if (!pod.get().isServerReady()) {
@@ -162,6 +167,10 @@ final class MemberTracker {
     return pod.isServerReady() && size(pod.name()).isPresent();
   }
 
+  /**
+   * Returns whether the cluster size that the pod's server reports is more than half of {@code
+   * nodes}.
+   */
   private boolean hasMajority(String name, long nodes) {
     return 2L * size(name).orElse(0) > nodes;
   }

@@ -62,7 +62,10 @@ final class MilestoneTracker {
         .map(loss -> loss.time().truncatedTo(ChronoUnit.SECONDS));
   }
 
-  /** A recorded restart can still be cancelled, so it counts only once a pod has been removed. */
+  /**
+   * Returns the reason of the current restart, once a pod has been removed for it. The operator
+   * records a restart in the status first, and can still cancel it until then.
+   */
   static Optional<RestartReason> startedRestart(StatusInput input) {
     return Stream.of(input.operatorState(), input.before().operatorState())
         .flatMap(state -> state.journal().current().stream())

@@ -132,7 +132,8 @@ public final class NamespaceStatusCalculator {
     long migrating = sum(namespace -> namespace.partitions().migrating());
     long records = sum(ObservedNamespace::masterObjects);
     long stored = before.map(NamespaceStatus::records).orElse(0L);
-    // The master counts add up only if every member has responded and nothing migrates.
+    // The sum of the nodes' master records is the true record count only if every member has
+    // responded and nothing migrates.
     boolean complete =
         migrating == 0
             && nodes.stream().allMatch(node -> node.namespace().clusterSize().is(nodes.size()));
@@ -143,6 +144,11 @@ public final class NamespaceStatusCalculator {
         .withCounts(complete && (exact || changed) ? records : stored, migrating, diskPeak(exact));
   }
 
+  /**
+   * Updates the highest disk usage seen so far. A starting server can load deleted records from its
+   * disk, and the operator estimates their size from these peaks. {@code copyBytes} is the peak for
+   * one copy of all records, and {@code nodeBytes} is the peak on a single node.
+   */
   private DiskPeak diskPeak(boolean exact) {
     DiskPeak peak = before.map(NamespaceStatus::diskPeak).orElse(DiskPeak.NONE);
     long copyBytes = peak.copyBytes();
@@ -214,6 +220,10 @@ public final class NamespaceStatusCalculator {
     return nodes.stream().mapToLong(node -> count.apply(node.namespace()).known().orElse(0L)).sum();
   }
 
+  /**
+   * Returns the usage of the fullest node, or the stored status if little has changed. The caller
+   * fills in the counts and the disk peak.
+   */
   private NamespaceStatus usage(String name) {
     List<ServiceFault> stopped =
         observed.aerospike().service().faults().stream()
@@ -222,6 +232,8 @@ public final class NamespaceStatusCalculator {
     Node fullest = Collections.max(nodes, Comparator.comparingDouble(Node::fractionOfLimit));
     Optional<Reason> cause =
         stopped.stream().map(ServiceFault::reason).min(Comparator.naturalOrder());
+    // No new warning starts while a node is missing or partitions migrate. A stored warning can end
+    // only when all nodes are present.
     Optional<Reason> warning =
         isSettled()
             ? warning(name)
@@ -240,7 +252,8 @@ public final class NamespaceStatusCalculator {
         .filter(old -> old.stopWrites().equals(cause) && old.warning().equals(warning))
         .filter(old -> old.stopWritesPods().equals(pods) && old.fullSets().equals(sets))
         .filter(old -> Math.abs(old.usedPercent() - fullest.used()) < USAGE_STEP)
-        // Racks can differ in size, and their nodes can alternate as the fullest.
+        // Racks can differ in storage size, and their nodes can alternate as the fullest. The
+        // stored size and limit therefore stay as long as any node has them.
         .filter(
             old ->
                 nodes.stream()
@@ -268,7 +281,10 @@ public final class NamespaceStatusCalculator {
     return nodes.size() == observed.pods().size() && nodes.size() >= observed.spec().size();
   }
 
-  /** While a node is missing or partitions migrate, the others hold more than their share. */
+  /**
+   * Returns whether all nodes respond and report a stable cluster. While a node is missing or
+   * partitions migrate, the usage is misleading, because nodes hold more records than usual.
+   */
   private boolean isSettled() {
     return hasAllNodes()
         && nodes.stream()
@@ -321,7 +337,8 @@ public final class NamespaceStatusCalculator {
    */
   static Optional<Assessment> nodeLoss(ObservedCluster observed, String name, double growth) {
     List<String> pods = observed.pods().stream().map(ObservedPod::name).toList();
-    // No server starts in this forecast, so the eviction cutoff and the time do not matter.
+    // Instant.MAX is a placeholder. The time affects only the records that a starting server
+    // evicts, and no server starts in this forecast.
     if (!(ClusterCapacity.of(observed, pods, Instant.MAX)
         instanceof Reading.Known(ClusterCapacity measured))) {
       return Optional.empty();

@@ -68,8 +68,10 @@ final class OperationEvents {
   }
 
   /**
-   * Identifies the end of an operation by its last pending pods, so an operator that starts with a
-   * stale cache computes the same deduplication key.
+   * Returns the last part of the event's deduplication key, which is normally the time of the
+   * previous status write. If the operation has just ended, the UIDs of the pods that were still
+   * pending are used instead, if there are any. An operator that starts with a stale cache then
+   * computes the same key.
    */
   private static String dedupSuffix(OperationState operation, ClusterStatus before) {
     return before

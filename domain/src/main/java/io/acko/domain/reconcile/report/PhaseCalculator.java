@@ -55,6 +55,10 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
         main.quoted);
   }
 
+  /**
+   * Returns whether the problem or its cause is reported already, so that the reason need not
+   * repeat it.
+   */
   private boolean mentions(Problem problem, StatusInput input, ClusterHealth health) {
     if (problem.is(Category.MEMBER)) {
       return health.podProblems().stream()
@@ -98,7 +102,9 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
    * that, because it compares a paused cluster with the last valid spec.
    */
   private static boolean pauseDelaysChange(StatusInput input) {
-    // The applied spec of a hibernated cluster is the spec with which the cluster stopped.
+    // Find the spec that the cluster has reached. Normally there is none while the status has an
+    // accepted spec, because that spec is still being rolled out. A hibernated cluster is the
+    // exception: its applied spec remains the spec with which it stopped.
     Optional<JsonObject> reached =
         ClusterHealth.isHibernated(input.observed()) || input.before().acceptedSpec().isEmpty()
             ? input.before().lastValidSpec()
@@ -157,6 +163,10 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
     };
   }
 
+  /**
+   * Computes the phase from the remaining work, without regard to a deletion, a pause or the
+   * circuit breaker.
+   */
   private static PhaseCalculator progress(StatusInput input, ClusterHealth health) {
     ClusterPhase busy = activity(input, health);
     Optional<Problem> wait =
@@ -207,6 +217,11 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
     return stability(input, health, busy);
   }
 
+  /**
+   * Computes the phase once all pods are ready and up to date.
+   *
+   * @param busy the phase to report if work other than migrations remains
+   */
   private static PhaseCalculator stability(
       StatusInput input, ClusterHealth health, ClusterPhase busy) {
     if (health.membershipProblem().isPresent()) {
@@ -277,6 +292,7 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
         : ClusterPhase.IN_PROGRESS;
   }
 
+  /** Returns whether an on-demand operation from {@code spec.operations} is in progress. */
   static boolean isOperating(PersistedOperatorState state) {
     return state.operation().filter(OperationState::isInProgress).isPresent();
   }

@@ -68,7 +68,10 @@ final class PlannedChange {
         && !isOverdue(ClusterStatus.NONE);
   }
 
-  /** Names the pods of a change that is on track. */
+  /**
+   * Returns a note that names the pods being restarted, removed, evicted or added. It is empty
+   * unless {@link #isOnTrack} is true and no pod problem needs the user's attention.
+   */
   Optional<Problem> problem() {
     List<String> steps = new ArrayList<>();
     state.lostNodes().keySet().forEach(pod -> steps.add(pod + " " + departure(pod)));
@@ -82,7 +85,11 @@ final class PlannedChange {
   }
 
   /**
-   * Returns whether an unfinished disruption, or the wait in this status, has stopped progressing.
+   * Returns whether a restart, removal, pod eviction or wait has made no progress for {@link
+   * #OVERDUE_AFTER}. Nothing is overdue while {@link #isInColdStart} is true for a pod.
+   *
+   * @param waiting the status whose condition {@code DisruptionBlocked} shows when the wait began;
+   *     {@link ClusterStatus#NONE} to ignore waits
    */
   boolean isOverdue(ClusterStatus waiting) {
     return overdueAt(waiting, state, migration)
@@ -112,6 +119,7 @@ final class PlannedChange {
       return Optional.empty();
     }
     Instant start = Collections.min(starts);
+    // lastChecked is the time at which the number of remaining partitions last changed.
     Instant lastProgress =
         migration.map(MigrationStatus::lastChecked).filter(start::isBefore).orElse(start);
     return Optional.of(lastProgress.plus(OVERDUE_AFTER));
@@ -174,7 +182,11 @@ final class PlannedChange {
     return pod.creationTime().filter(time -> input.now().isBefore(time.plus(age))).isPresent();
   }
 
-  /** A server that fails after its planned restart loses the writes that it had not flushed. */
+  /**
+   * Returns whether the server's state is unknown, or the server has ended although its pod is not
+   * being deleted. This is a failure even after a planned restart, because a failing server loses
+   * the writes that it had not flushed.
+   */
   private static boolean hasFailed(ObservedPod pod) {
     return pod.server() == ServerContainerState.UNKNOWN
         || (pod.server() == ServerContainerState.ENDED && !pod.terminating());

@@ -136,8 +136,9 @@ final class PodStatusCalculator {
                                 .configHash()
                                 .equals(rollout.desiredHashes().get(pod.name())))
                 .isPresent();
-    // Drop the entry of a limit that is back at its earlier value. Otherwise a later manual change
-    // to the same value would be mistaken for a change by the operator.
+    // The operator may raise a capacity limit for an edit, and set it back when the user reverts
+    // the edit. The entry of that limit is then dropped. Otherwise, if the user later set the
+    // raised value manually, the operator would mistake that for its own change.
     List<DynamicConfigChange> restored = RevertedLimit.restored(input.inEffect(), pod);
     return before.stream()
         .filter(change -> !restored.contains(change))

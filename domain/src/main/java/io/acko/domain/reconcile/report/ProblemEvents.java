@@ -19,7 +19,10 @@ import java.util.stream.Stream;
  */
 record ProblemEvents(ClusterStatus before, ClusterStatus after) {
 
-  /** Pods that get the same problem together share one event. */
+  /**
+   * Returns the events. Problems that have the same reason and start or end together share one
+   * event.
+   */
   List<ClusterEvent> events() {
     Stream<Problem> started =
         after.problems().stream()

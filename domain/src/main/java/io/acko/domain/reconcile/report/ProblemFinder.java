@@ -99,6 +99,10 @@ final class ProblemFinder {
     return all.stream().sorted(Problem.BY_URGENCY).map(ProblemFinder::shortened).toList();
   }
 
+  /**
+   * Returns whether an Aerospike namespace that is not a cache has only one complete copy, and is
+   * stored in memory or on ephemeral storage.
+   */
   private static boolean hasLastCopyWithoutPvc(StatusInput input, ClusterStatus next) {
     return next.copies().entrySet().stream()
         .anyMatch(
@@ -114,6 +118,10 @@ final class ProblemFinder {
                         .contains(namespace.getKey()));
   }
 
+  /**
+   * Returns whether the problem needs the user's attention and keeps a lost Aerospike node from
+   * returning.
+   */
   private static boolean keepsNodeAway(Problem problem, ClusterStatus next) {
     return problem.needsPerson()
         && (problem.concernsPod()
@@ -123,7 +131,10 @@ final class ProblemFinder {
             .anyMatch(pod -> next.operatorState().disruption().lostNodes().containsKey(pod));
   }
 
-  /** Repeats the admission warnings, because the webhook may be disabled. */
+  /**
+   * Returns notes about validation warnings, ignored access control and pods with an older
+   * revision. The webhook shows the validation warnings too, but it may be disabled.
+   */
   private static List<Problem> notes(StatusInput input, ClusterHealth health) {
     List<Problem> notes = new ArrayList<>();
     if (!input.warnings().isEmpty()) {

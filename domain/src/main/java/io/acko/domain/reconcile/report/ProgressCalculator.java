@@ -26,9 +26,12 @@ import java.util.TreeSet;
  * Computes the progress of a change, and estimates the remaining time.
  *
  * <p>There are two estimates for the current pod: the time that the previous pod took, and the
- * migration rate so far. The first partitions migrate fastest, so the rate is too optimistic at
- * first and gets more weight as the migration advances. Each further pod is assumed to take as long
- * as the previous pod. If there is no previous pod, the estimate for the current pod is used.
+ * migration rate so far. The result is a weighted average of the two, but never less than the
+ * estimate from the rate. The first partitions migrate fastest, so the rate is too optimistic at
+ * first. Its weight therefore starts low and grows as the migration advances.
+ *
+ * <p>Each further pod is assumed to take as long as the previous pod. If there is no previous pod,
+ * the estimate for the current pod is used.
  *
  * <p>An estimate is dropped when progress stops, so a stuck change causes no more status writes.
  */
@@ -45,6 +48,8 @@ final class ProgressCalculator {
   private final RackTopology topology;
   private final ClusterStatus before;
   private final DisruptionState state;
+
+  /** The pods that are outside the Aerospike cluster and are excluded from the safety checks. */
   private final Set<String> ignored;
 
   /** The pods that are still to be restarted, added or removed, including the active ones. */
@@ -257,6 +262,14 @@ final class ProgressCalculator {
             Math.round((double) elapsed.toMillis() * now.remainingPartitions() / migrated)));
   }
 
+  /**
+   * Estimates the remaining time of the whole change.
+   *
+   * @param elapsed the time spent on the current pod or batch of pods
+   * @param previous the time that the previous pod took
+   * @param migrationLeft the remaining time of the migration, at its rate so far
+   * @param migrated the fraction of the migration that is done
+   */
   private Optional<Duration> timeLeft(
       Optional<Duration> elapsed,
       Optional<Duration> previous,

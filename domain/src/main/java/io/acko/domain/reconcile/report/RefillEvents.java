@@ -32,10 +32,13 @@ final class RefillEvents {
 
   private RefillEvents() {}
 
-  /** Returns the event for a command that a pod has received. */
+  /**
+   * Returns the event for a refill command: the pod annotation with which the operator lets a pod
+   * empty its storage, or makes the pod keep it.
+   */
   static Optional<ClusterEvent> of(WriteStep.Annotate command, ObservedCluster observed) {
     if (command.value().isEmpty()) {
-      return Optional.empty(); // The command of a copied pod was cleared.
+      return Optional.empty(); // The operator cleared the command of a pod copied by a tool.
     }
     DisruptionState state = observed.storedState().disruption();
     if (!command.value().equals(ObservedRefill.KEEP)) {
@@ -90,6 +93,11 @@ final class RefillEvents {
         .toList();
   }
 
+  /**
+   * Returns whether the replaced pod should have had a refill. That is the case if an on-demand
+   * operation still had to restart it, or if the operator was restarting it under {@code
+   * onPlannedRestart: Refill}.
+   */
   private static boolean wasDue(
       PodRestart restart, ClusterSpec spec, PersistedOperatorState state) {
     Stream<Map<String, Uid>> requested =

@@ -32,7 +32,10 @@ public final class RemediationHints {
     return breakerOpen(open.message(), open.reason(), open.nextTrial(), key);
   }
 
-  /** Returns the remedy in the form of a problem's action, which is a clause. */
+  /**
+   * Returns the remedy as a clause, which starts in lower case and has no final period. The action
+   * of a problem has this form.
+   */
   static String action(BreakerOpenState open) {
     return clause(forCluster(open.reason()));
   }

@@ -31,7 +31,12 @@ import java.util.stream.Stream;
  * @param namespaces the replicas of each namespace; none unless the cluster is stable
  */
 record ReplicaPlacement(ObservedCluster observed, Map<String, List<Replicas>> namespaces) {
-  /** The partitions of one namespace that a pod holds, one bit each. */
+  /**
+   * What one pod holds of one Aerospike namespace.
+   *
+   * @param partitions one bit for each partition that the pod holds
+   * @param hasCopies false if the replication factor is 1
+   */
   record Replicas(ObservedPod pod, BigInteger partitions, boolean hasCopies) {}
 
   static ReplicaPlacement of(ObservedCluster observed) {
@@ -73,7 +78,10 @@ record ReplicaPlacement(ObservedCluster observed, Map<String, List<Replicas>> na
         .is(true);
   }
 
-  /** Returns what the cluster survives; empty while a pod is missing or partitions migrate. */
+  /**
+   * Returns the percentage of partitions that would be lost with each Kubernetes node and each
+   * zone; empty while a pod is missing or partitions migrate.
+   */
   Optional<FaultTolerance> faultTolerance() {
     if (namespaces.isEmpty()) {
       return Optional.empty();
@@ -95,6 +103,7 @@ record ReplicaPlacement(ObservedCluster observed, Map<String, List<Replicas>> na
    */
   List<Problem> problems() {
     ClusterSpec spec = observed.spec();
+    // Caches and namespaces with replication factor 1 are not reported.
     List<List<Replicas>> valued =
         namespaces.entrySet().stream()
             .filter(one -> !spec.lifecycle().cacheNamespaces().contains(one.getKey()))
@@ -132,6 +141,11 @@ record ReplicaPlacement(ObservedCluster observed, Map<String, List<Replicas>> na
         .toList();
   }
 
+  /**
+   * Returns, for each place, the percentage of partitions that have all their replicas there. A
+   * place is a Kubernetes node, a rack or a zone. With several namespaces, the highest percentage
+   * counts.
+   */
   private static SortedMap<String, Integer> lost(
       Collection<List<Replicas>> namespaces, Function<ObservedPod, String> placeOf) {
     SortedMap<String, Integer> percentages = new TreeMap<>();

@@ -27,8 +27,9 @@ import java.util.stream.Stream;
 /**
  * Computes the list of recent pod restarts and their causes.
  *
- * <p>Restarts are detected by comparing the pods with the last stable snapshot. This needs no extra
- * write and also finds restarts that happened while the operator was down.
+ * <p>Restarts are detected by comparing the pods with those that the status recorded when the
+ * cluster was last stable. This needs no extra write and also finds restarts that happened while
+ * the operator was down.
  */
 final class RestartHistory {
   static final int MAX_ENTRIES = 10;
@@ -59,9 +60,12 @@ final class RestartHistory {
   }
 
   /**
-   * Returns the pods that left the cluster, were recreated, and were then deleted again outside the
-   * operator. The recreated pod may have accepted writes, and after a forced deletion its server
-   * may still run.
+   * Returns the pods that were lost a second time since the cluster was last stable. Such a pod
+   * left the cluster, was recreated, and was then deleted outside the operator. A pod eviction does
+   * not count.
+   *
+   * <p>This matters because the recreated pod may have accepted writes, and after a forced deletion
+   * its server may still run.
    */
   static List<String> lostAgain(StatusInput input) {
     return input.before().restarts().stream()

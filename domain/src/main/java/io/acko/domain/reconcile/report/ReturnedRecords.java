@@ -28,9 +28,9 @@ import java.util.Set;
  * its index from storage, and can load deleted records that were not overwritten yet.
  *
  * <p>No statistic counts those records, so the class compares the nodes. Clients fill all
- * partitions evenly, but returned records fill only those of the restarted node. The evidence is
- * therefore a node with clearly more data per partition than a node that has run longer and reports
- * removed records.
+ * partitions evenly, but returned records fill only those of the restarted node. The restarted node
+ * then has clearly more data per partition than another node. This counts as evidence if the other
+ * node has run longer and reports that records were removed.
  */
 final class ReturnedRecords {
   private static final Set<Reason> LACK_OF_ROOM =
@@ -59,6 +59,7 @@ final class ReturnedRecords {
 
     boolean hasLoadedWhatWasRemovedFrom(Share other) {
       long records = Math.max(1, namespace.objects().known().orElse(0L));
+      // The relative difference that two nodes can have by chance. It is larger with few records.
       double byChance = Math.max(MIN_SURPLUS, STANDARD_DEVIATIONS * Math.sqrt(2.0 / records));
       return namespace.storage().files() + namespace.storage().devices() > 0
           && uptime.compareTo(other.uptime) < 0
@@ -77,7 +78,8 @@ final class ReturnedRecords {
     String name = problem.subject();
     List<Share> shares =
         observed.pods().stream().flatMap(pod -> share(observed, pod, name).stream()).toList();
-    // A node that was out of blocks holds less because it has missed writes.
+    // A node that ran out of free storage blocks has missed writes and holds less data, so the full
+    // pod is not compared with it.
     List<Uid> incomplete =
         observed.status().operatorState().disruption().outOfBlocks().getOrDefault(name, List.of());
     List<Share> complete =
@@ -125,7 +127,8 @@ final class ReturnedRecords {
    */
   private static Optional<Integer> sizeWithRoom(ObservedCluster observed, String name, Share full) {
     List<String> pods = observed.servers().stream().map(AerospikeEndpoint::pod).toList();
-    // The time matters only for the eviction cutoff, which stops no writes.
+    // Instant.MAX is a placeholder. The time affects only the forecast of record evictions, which
+    // is ignored here.
     if (!(ClusterCapacity.of(observed, pods, Instant.MAX)
         instanceof Reading.Known(ClusterCapacity measured))) {
       return Optional.empty();

@@ -106,8 +106,8 @@ public final class RolloutEvents {
   /**
    * Returns the event reason if a safety check defers a rolling restart or a scale-down.
    *
-   * <p>The wait for the cluster to recover from the previous pod is not a deferral. It follows
-   * every pod, so it would cost one more write per pod.
+   * <p>After each pod, the operator waits for the cluster to recover. That wait does not count as a
+   * deferral, because reporting it would cost one more write per pod.
    */
   static Optional<String> deferralReason(ClusterStatus status) {
     DisruptionState state = status.operatorState().disruption();
@@ -133,6 +133,11 @@ public final class RolloutEvents {
         .findFirst();
   }
 
+  /**
+   * Returns the start time of the rolling restart in {@code status}, if {@code other} has no
+   * rolling restart. With {@code (after, before)} this finds a restart that has just begun, and
+   * with {@code (before, after)} a restart that has just ended.
+   */
   private static Optional<Instant> restartOnlyIn(ClusterStatus status, ClusterStatus other) {
     return status
         .milestones()

@@ -26,15 +26,21 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Describes the servers that refuse requests, drop records, may soon do so, or differ from the
- * spec.
+ * Finds problems in how the Aerospike servers serve clients: they refuse requests, drop records,
+ * may soon do either, or run a configuration that differs from the spec. This class is not about
+ * Kubernetes Services.
  */
 final class ServiceProblems {
   private static final int MAX_DIFFERENCES = 10;
 
   private ServiceProblems() {}
 
-  /** Returns one problem per cause and namespace, most urgent first. */
+  /**
+   * Returns one problem per cause and namespace, most urgent first.
+   *
+   * @param changesConfig whether a configuration change is pending. Differences from the spec are
+   *     then expected, and are not reported
+   */
   static List<Problem> of(
       ObservedCluster observed,
       SortedMap<String, NamespaceStatus> namespaces,
@@ -124,6 +130,8 @@ final class ServiceProblems {
         && observed.status().trueCondition(ConditionType.RECONCILING).isEmpty()) {
       return stored.get();
     }
+    // A warning lasts until the usage is somewhat below its threshold. The forecast for the advice
+    // therefore assumes a usage that is higher by the same margin.
     Optional<Assessment> loss =
         NamespaceStatusCalculator.nodeLoss(
             observed, name, 1 / NamespaceStatusCalculator.WARNING_END);
@@ -175,6 +183,7 @@ final class ServiceProblems {
                 .withAction(storage.howToEnlarge() + ", or add nodes"));
   }
 
+  /** Reports the configuration values of ready servers that differ from the spec. */
   private static Optional<Problem> drift(ObservedCluster observed, ComputationCache cache) {
     SortedMap<String, List<String>> podsByDifference = new TreeMap<>();
     for (Rack rack : observed.spec().racks()) {

@@ -74,8 +74,9 @@ public final class StatusCalculator {
     SortedMap<String, Member> members = MemberTracker.of(input);
     List<Problem> pods = PodProblems.of(input, health.podProblems(), members);
     PhaseCalculator ofSpec = PhaseCalculator.of(input, health, pods);
-    // The spec counts as applied even while spec.bootstrap is still restoring. The validation of
-    // updates needs an applied spec to protect the restored data.
+    // ofSpec is the phase without the restore of spec.bootstrap, so the spec counts as applied
+    // during that restore. The validation of updates needs an applied spec to protect the restored
+    // data.
     boolean completed = ofSpec.phase() == ClusterPhase.COMPLETED;
     PhaseCalculator phase = ofSpec.withBootstrap(input);
     Optional<JsonObject> current =
@@ -137,9 +138,11 @@ public final class StatusCalculator {
   }
 
   /**
-   * Returns the configuration that the nodes run. A dynamic change is recorded as soon as all nodes
-   * have it, because the next change is computed from it. The accepted spec is checked as well as
-   * the current one, in case the user has just edited the spec again.
+   * Returns the configuration that the Aerospike nodes run. A dynamic change is recorded as soon as
+   * all nodes have it, because the next change is computed from the recorded configuration.
+   *
+   * <p>The user may have edited the spec again just after a change reached the nodes. The nodes are
+   * therefore compared with the last accepted spec as well as with the current spec.
    */
   private static Optional<JsonObject> runningConfig(ObservedCluster observed, boolean completed) {
     ClusterSpec spec = observed.spec();
@@ -201,8 +204,10 @@ public final class StatusCalculator {
   }
 
   /**
-   * Until a new cluster is complete, the end of a migration is a minor change, because the next
-   * server that joins starts another one. The start of a migration is never delayed.
+   * While a new cluster is forming, each server that joins starts another migration, so the end of
+   * a migration needs no immediate status write. In that case, returns {@code next} as if the
+   * migration were still running, for the comparison in {@link #debounce}. The start of a migration
+   * is never hidden.
    */
   private static ClusterStatus withoutInterimMigrationEnd(
       ClusterStatus before, ClusterStatus next) {
@@ -226,6 +231,10 @@ public final class StatusCalculator {
         .build();
   }
 
+  /**
+   * Returns whether the namespaces or the problems, which contain the usage figures, have changed
+   * in an otherwise idle cluster.
+   */
   private static boolean differsInFigures(ClusterStatus before, ClusterStatus next) {
     boolean atRest =
         next.pods().equals(before.pods())
@@ -290,6 +299,10 @@ public final class StatusCalculator {
         .min(Instant::compareTo);
   }
 
+  /**
+   * Returns the migration status. Its time is updated only when the number of remaining partitions
+   * changes.
+   */
   private static Optional<MigrationStatus> migration(
       StatusInput input, ClusterHealth health, ClusterStatus before) {
     return health
@@ -317,7 +330,10 @@ public final class StatusCalculator {
         .max(Comparator.comparing(LastBackup::startTime).thenComparing(LastBackup::name));
   }
 
-  /** A backup of a former cluster with the same name does not protect this one. */
+  /**
+   * Returns the backup if it has completed and was taken from the cluster with this UID. A backup
+   * of a former cluster with the same name does not count.
+   */
   private static Optional<LastBackup> completedBackup(BackupResource resource, Uid cluster) {
     if (!(resource instanceof BackupResource.Backup(var metadata, _, var status))
         || status.phase() != BackupPhase.COMPLETED

@@ -25,7 +25,8 @@ import java.util.Optional;
  *     instead
  * @param changedObjects whether the reconcile changed objects, which makes the observation outdated
  * @param removedPod whether the reconcile evicted or deleted a pod to restart it
- * @param protectionFailure why a write that protects the pods fails
+ * @param protectionFailure the failure of a write that lets pods start or keeps drains safe, such
+ *     as a PDB update
  * @param breaker the circuit breaker after the reconcile
  * @param operatorState the operator state to persist
  * @param warnings the validation warnings for the spec
@@ -56,7 +57,10 @@ public record StatusInput(
     return observed.status();
   }
 
-  /** Returns the first thing that the spec or the deletion waits for. */
+  /**
+   * Returns the first reason why the operator must wait before it can apply the spec or delete the
+   * cluster.
+   */
   Optional<Problem> firstWait() {
     List<WaitReason> waits =
         switch (mode) {

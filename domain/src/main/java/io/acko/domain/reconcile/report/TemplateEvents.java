@@ -8,7 +8,11 @@ import io.acko.domain.status.ClusterStatus;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Creates the events for a new template snapshot and for a template that has changed since. */
+/**
+ * Creates the events about a cluster's template. A cluster uses a snapshot of its template, which
+ * is kept in the status. One event reports a new snapshot, and another reports that the template no
+ * longer matches the snapshot.
+ */
 final class TemplateEvents {
   private TemplateEvents() {}
 
@@ -22,6 +26,7 @@ final class TemplateEvents {
                     : drifted(resource, before.get(), snapshot).stream());
   }
 
+  /** Compares two snapshots, ignoring their {@code synced} flags. */
   private static boolean isSame(TemplateSnapshot one, TemplateSnapshot other) {
     return one.synced(true).equals(other.synced(true));
   }
