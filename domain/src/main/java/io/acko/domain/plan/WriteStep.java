@@ -71,7 +71,8 @@ public sealed interface WriteStep {
    * Applies an object with server-side apply.
    *
    * @param expected the UID of the object to update; empty to create it
-   * @param version the required resourceVersion, if the manifest repeats observed values
+   * @param version the required resourceVersion, if the manifest contains values that were copied
+   *     from the observed object, such as a replica count
    */
   record Apply(Manifest manifest, Optional<Uid> expected, Optional<ResourceVersion> version)
       implements ApiWrite {
@@ -118,8 +119,9 @@ public sealed interface WriteStep {
   }
 
   /**
-   * Deletes an object without causing a further disruption: a PDB, an empty StatefulSet, a pod
-   * whose Aerospike node is down, or the PVC of a pod that was just deleted.
+   * Deletes an object. The step does not count as a disruption of its own. Examples are a PDB, an
+   * empty StatefulSet, a pod whose Aerospike node is down, or the PVC of a pod that was just
+   * deleted.
    */
   record Delete(ObjectRef target, WritePrecondition precondition, String reason)
       implements ApiWrite {

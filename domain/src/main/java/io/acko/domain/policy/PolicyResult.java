@@ -19,7 +19,8 @@ public sealed interface PolicyResult {
   record InSync() implements PolicyResult {}
 
   /**
-   * Steps to execute.
+   * Steps to execute. If the result includes an operator state, it normally ends the plan: of the
+   * later policies, only those that protect the running cluster still add steps.
    *
    * @param stateAlways the operator state to store whatever the outcome; empty to keep the observed
    *     state

@@ -45,7 +45,8 @@ import java.util.function.BiPredicate;
  * The last valid spec, also called the accepted spec, is the newest one that passed all checks. The
  * applied spec is the last one that was rolled out completely.
  *
- * @param safety the observation, with the stored operator state updated from it
+ * @param safety the observed cluster, the time and the operator state. That state is read from the
+ *     status, and then updated with what was observed
  * @param cache the results of expensive computations
  * @param specUnverified true if the current spec has not been accepted, and the status has no
  *     earlier valid spec to use instead

@@ -29,12 +29,15 @@ enum Dependency {
   /** The ConfigMap of a rack. */
   CONFIG_MAP,
   /**
-   * The creation of the headless Service or the network policy. An update of the network policy
-   * counts only before the first pod exists, so that a failing update cannot block a running
-   * cluster.
+   * The creation of the headless Service or the network policy. Before the first pod exists, an
+   * update of the network policy is a dependency too. Later it is not, so that a failing update
+   * cannot block a running cluster.
    */
   NETWORK_CREATION,
-  /** The existence, type and ports of a per-pod Service, whose address a new pod waits for. */
+  /**
+   * The creation of a per-pod Service, or a change of its type or ports. A new pod waits for the
+   * address of that Service.
+   */
   POD_SERVICE,
   /** The expansion of a PVC, but not its labels or annotations. */
   PVC_RESIZE,

@@ -47,8 +47,9 @@ import java.util.stream.Stream;
 /** Derives the circuit breaker state, status, events and requeue time from the step outcomes. */
 final class OutcomeEvaluator {
   /**
-   * How long the trial of a half-open circuit breaker continues while a planned restart or removal
-   * has not started.
+   * A half-open circuit breaker allows a trial of the spec. If the trial records a pod restart or
+   * removal, the breaker stays half-open until that disruption starts. This is the longest time
+   * that the breaker waits for the start.
    */
   private static final Duration DISRUPTION_START = Duration.ofMinutes(1);
 
@@ -77,8 +78,8 @@ final class OutcomeEvaluator {
         && !DeletionPolicy.keepsRunning(decision.observed())) {
       Optional<ClusterStatus> deleting =
           StatusCalculator.deletingStatus(resource.status(), waits, now);
-      // A cluster that is being deleted is not polled. A postponed write therefore needs this
-      // requeue, in case its backoff ended during this reconcile.
+      // A cluster that is being deleted is not polled. A write may have been postponed by a backoff
+      // that ended during this reconcile. Without this requeue, no timer would retry that write.
       Requeue recheck =
           decision.plan().postponed().isEmpty()
               ? Requeue.ON_CHANGE
@@ -131,10 +132,10 @@ final class OutcomeEvaluator {
   }
 
   /**
-   * Sets the retry time of a failed write. If the failure started a backoff of the circuit breaker,
-   * the write is retried when that backoff ends. If the breaker was already backing off, the write
-   * gets its own delay. A write that protects the pods is retried at the end of the breaker's
-   * backoff in both cases.
+   * Marks a failed write as counted by the circuit breaker, and sets its retry time. If the failure
+   * started a backoff of the circuit breaker, the write is retried when that backoff ends. If the
+   * breaker was already backing off, the write gets its own delay. A write that protects the pods
+   * is retried at the end of the breaker's backoff in both cases.
    */
   private WriteRetry counted(
       WriteRetry retry, ReconcileDecision decision, CircuitBreaker breaker, Instant now) {
@@ -181,8 +182,9 @@ final class OutcomeEvaluator {
   }
 
   /**
-   * Returns the operator state to persist. If a set-config command got no answer, it does not count
-   * towards the limit of attempts.
+   * Returns the operator state to persist. The state counts the attempts to apply a dynamic
+   * configuration change. If a command got no answer and none was rejected, the stored state of
+   * that change is kept, so that the attempt does not count towards the limit.
    */
   private static PersistedOperatorState stateToPersist(
       ReconcileDecision decision, List<StepOutcome> outcomes) {
@@ -228,8 +230,9 @@ final class OutcomeEvaluator {
   }
 
   /**
-   * Returns whether the reconcile changed an object, or must retry a change after a conflict. PDB
-   * and readiness gate updates and monitoring objects do not count.
+   * Returns whether the reconcile changed an object, or must retry a change after a conflict.
+   * Optional steps, such as writes of readiness gates and monitoring objects, do not count. A PDB
+   * update counts only if a disruption, such as a pod restart, is planned or in progress.
    */
   private static boolean hasChanges(ReconcileDecision decision, List<StepOutcome> outcomes) {
     List<WriteStep> steps = decision.plan().inRunOrder(outcomes);
@@ -365,7 +368,10 @@ final class OutcomeEvaluator {
     return events;
   }
 
-  /** Returns whether a retry found the pod failure for which the breaker was already open. */
+  /**
+   * Returns whether the event would repeat an earlier one. That happens when a pod failure has
+   * opened the breaker, and a retry with the same input opens it again for the same reason.
+   */
   private static boolean isReported(
       CircuitBreakerEvent event, CircuitBreaker stored, CircuitBreaker next) {
     return event instanceof CircuitBreakerEvent.Opened again

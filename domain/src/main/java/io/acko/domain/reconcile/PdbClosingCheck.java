@@ -27,7 +27,8 @@ final class PdbClosingCheck {
    *
    * <ul>
    *   <li>the spec has changed;
-   *   <li>the PDB switches to {@code minAvailable}, because its closed form then differs; or
+   *   <li>the PDB switches to {@code minAvailable}, because the closed PDB then has different
+   *       content; or
    *   <li>the user forces a retry after a denial.
    * </ul>
    */

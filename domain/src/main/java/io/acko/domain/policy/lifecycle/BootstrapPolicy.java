@@ -82,7 +82,8 @@ public final class BootstrapPolicy implements ReconcilePolicy {
 
   /**
    * Returns whether the cluster may already have records. They could come from an interrupted
-   * restore, so the next restore must fail if it finds no backup.
+   * restore, and be incomplete. If the next restore finds no backup, it must then fail instead of
+   * treating the cluster as new and empty.
    */
   private static boolean mayHaveRecords(ReconcileContext context) {
     ObservedCluster observed = context.observed();

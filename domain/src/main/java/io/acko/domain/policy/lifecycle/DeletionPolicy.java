@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
  * Manages the storage finalizer and deletes the PVCs with {@code cascadeDelete} when the cluster is
  * deleted.
  *
- * <p>The StatefulSets are deleted first, then the PVCs by UID, then the finalizer, because PVC
- * ownership cannot be determined once the AerospikeCluster is gone. With deletion protection
+ * <p>The StatefulSets are deleted first, and then the PVCs. The finalizer is removed last, because
+ * PVC ownership cannot be determined once the AerospikeCluster is gone. With deletion protection
  * nothing is deleted, even if no webhook rejected the request.
  */
 public final class DeletionPolicy implements ReconcilePolicy {
@@ -71,9 +71,9 @@ public final class DeletionPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Returns whether the cluster needs the finalizer, so that the operator can delete its PVCs.
-   * Without a finalizer, the cluster and its namespace can be deleted while the operator is not
-   * running.
+   * Returns whether the cluster needs the finalizer, so that the operator can delete its PVCs. The
+   * finalizer is added only when needed, because it blocks the deletion of the cluster and its
+   * Kubernetes namespace while the operator is not running.
    */
   private static boolean isNeeded(ReconcileContext context) {
     ClusterSpec spec = context.spec();
@@ -84,8 +84,9 @@ public final class DeletionPolicy implements ReconcilePolicy {
   }
 
   /**
-   * The StatefulSets are deleted first, or they would recreate the PVCs. Kubernetes keeps a PVC
-   * until its pod has stopped, and the finalizer stays until the last PVC is gone (F068 in
+   * Returns the next step towards deleting the PVCs; empty if the finalizer may be removed. The
+   * StatefulSets are deleted first, or they would recreate the PVCs. Kubernetes keeps a PVC until
+   * its pod has stopped, and the finalizer stays until the last PVC is gone (F068 in
    * known-faults.md).
    */
   private static Optional<PolicyResult> cleanup(ReconcileContext context) {
@@ -105,7 +106,8 @@ public final class DeletionPolicy implements ReconcilePolicy {
 
   /**
    * Returns whether the pods outlive the cluster ({@code --cascade=orphan}) and still need their
-   * PVCs. The garbage collector removes its finalizer once it has removed the owner references.
+   * PVCs. The garbage collector removes the owner references, and then its {@code orphan}
+   * finalizer. A StatefulSet without an owner therefore also shows such a deletion.
    */
   private static boolean isOrphaning(ObservedCluster observed) {
     return observed.resource().finalizers().contains("orphan")
@@ -118,7 +120,10 @@ public final class DeletionPolicy implements ReconcilePolicy {
         || context.observed().pod(pvc.pod()).isPresent();
   }
 
-  /** Once the StatefulSet is gone, only the cluster UID label identifies the owner of a PVC. */
+  /**
+   * Adds the cluster UID label to the PVCs that lack it. Once the StatefulSet is gone, only that
+   * label identifies the owner of a PVC.
+   */
   private static Optional<PolicyResult> labelPvcs(ReconcileContext context, List<Pvc> toDelete) {
     List<WriteStep> steps =
         toDelete.stream()

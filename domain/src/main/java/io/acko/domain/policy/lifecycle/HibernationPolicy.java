@@ -26,13 +26,14 @@ import java.util.TreeMap;
  * Hibernates a cluster: stops all pods together and keeps their PVCs. The policy also tracks the
  * resume, in which {@code StatefulSetPolicy} recreates the pods.
  *
- * <p>Hibernation starts only if the cluster is stable and runs its spec. Its data must be on PVCs,
- * unless the user has accepted the loss. The operator first records the pods in the status, so that
- * they do not count as lost and the same number of pods returns.
+ * <p>Hibernation starts only if the cluster is stable and its spec is rolled out. Its data must be
+ * on PVCs, unless the user has accepted the loss. The operator first records the pods in the
+ * status, so that they do not count as lost and the same number of pods returns.
  *
- * <p>While the pods stop or return, no Aerospike node accepts clients without the others. A node
- * that ran alone would treat the update of a record on another node as a new record. When the other
- * node returned, its older record would replace that acknowledged write.
+ * <p>While the pods stop or return, no Aerospike node accepts clients without the others. Otherwise
+ * a client could update a record that only a stopped node stores, and a running node would create
+ * it as a new record. When the stopped node returned, its older record would replace that
+ * acknowledged write.
  */
 public final class HibernationPolicy implements ReconcilePolicy {
   private static final Duration SOON = Duration.ofSeconds(1);
@@ -124,7 +125,10 @@ public final class HibernationPolicy implements ReconcilePolicy {
     return steps;
   }
 
-  /** Completes a hibernation that was interrupted. */
+  /**
+   * Continues a hibernation that has started: scales any remaining StatefulSet to 0, and waits
+   * until all pods are gone.
+   */
   private static PolicyResult follow(ReconcileContext context) {
     List<WriteStep> steps = toZero(context);
     if (!steps.isEmpty()) {

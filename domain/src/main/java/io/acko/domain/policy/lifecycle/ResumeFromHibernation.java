@@ -183,8 +183,9 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   /**
-   * Ends the resume, and lowers min-cluster-size on the ready servers. {@code MinClusterSizePolicy}
-   * takes over afterwards, and corrects the value on the other servers.
+   * Ends the resume. Until now min-cluster-size required all members, so it is lowered on the ready
+   * servers. {@code MinClusterSizePolicy} takes over afterwards, and corrects the value on the
+   * other servers.
    */
   private PolicyResult done() {
     List<AerospikeEndpoint> servers = context.observed().servers();

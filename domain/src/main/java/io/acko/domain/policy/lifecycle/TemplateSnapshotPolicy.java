@@ -27,7 +27,8 @@ public final class TemplateSnapshotPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
     ClusterResource resource = context.resource();
-    // The template may add storage, and a StatefulSet cannot get more PVC templates later.
+    // The template may add storage, and a StatefulSet cannot get more PVC templates later. Nothing
+    // is therefore applied without the template.
     if (resource.template() instanceof TemplateResolution.Unavailable(String name, String reason)) {
       return PolicyResult.waitFor(
           Reason.TEMPLATE_UNAVAILABLE,

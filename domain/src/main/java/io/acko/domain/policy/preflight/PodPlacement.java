@@ -99,7 +99,8 @@ record PodPlacement(
   }
 
   /**
-   * Returns whether the pod is known to come from a template with the present requests and limits.
+   * Returns whether the pod is known to have been created with the same requests and limits that
+   * the StatefulSet's pod template has now.
    */
   private static boolean keepsResources(
       ObservedCluster observed, RackStatefulSet set, String name, SchedulingConstraints applied) {
@@ -280,8 +281,8 @@ record PodPlacement(
         new Constraint(
             "is ready and not cordoned", stopsNow, node -> schedulable.contains(name(node))));
     // The operator knows the free resources of only some Kubernetes nodes. Just before a restart,
-    // it assumes that the pod cannot move to any other node. For a spec change, the preflight pod
-    // shows whether another node has room.
+    // it assumes that the pod can move only to one of those nodes. For a spec change, the preflight
+    // pod shows whether another node has room.
     all.add(
         new Constraint(
             "is among the " + facts.pods().size() + " whose free room was read",
@@ -419,7 +420,10 @@ record PodPlacement(
         .count();
   }
 
-  /** Understands {@code matchLabels} and the operator {@code In}. Other terms select no pod. */
+  /**
+   * Returns whether an anti-affinity term or a spread constraint selects the pod. Only {@code
+   * matchLabels} and {@code In} expressions are supported. Other terms select no pod.
+   */
   private boolean selects(JsonObject term, ObservedPod other) {
     Map<String, String> labels = new TreeMap<>(observed.spec().pod().metadata().labels());
     labels.putAll(observed.names().rackLabels(other.rack()));

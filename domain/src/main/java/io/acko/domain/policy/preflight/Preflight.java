@@ -55,7 +55,8 @@ import java.util.stream.Stream;
  * stays Pending, so that {@link PodPlacement} can read the scheduler's reason and an autoscaler can
  * add a node.
  *
- * @param rack the first rack that would get the revision
+ * @param rack the rack whose change is tested; the first one if several racks need the same
+ *     preflight pod
  */
 public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes) {
 
@@ -228,7 +229,8 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   /**
    * Returns whether no server runs and the StatefulSets have no revision that is known to work.
    * There is nothing to protect then, and the change may repair the cluster. A cluster that is only
-   * down for a moment, such as a single pod during a drain, keeps its protection.
+   * down for a moment, such as a single pod during a drain, does not count as broken, so its
+   * changes are still tested.
    */
   private static boolean isBroken(ObservedCluster observed, RackTopology topology) {
     ClusterResource resource = observed.resource();
@@ -259,7 +261,7 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
         .orElse(sizes.fullSize());
   }
 
-  /** Returns the sizes in which the pod exists. */
+  /** Returns the manifests of the variants whose pods exist. */
   List<Manifest> created() {
     return sizes.inOrder().stream()
         .filter(one -> observed.preflight().pod(one.ref().name()).isPresent())
@@ -345,9 +347,9 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   }
 
   /**
-   * Returns the names of the preflight pods to keep. A pod that found no room is replaced after a
-   * while in two cases. Either the kubelet has stopped it and will not retry, or admission may by
-   * now accept a smaller pod.
+   * Returns the names of the preflight pods to keep. A pod that found no room is omitted after
+   * {@link #RETRY_AGE} in two cases, so that it is deleted and a new pod is tried. Either the
+   * kubelet has stopped it and will not retry, or admission may by now accept a smaller pod.
    */
   List<String> podsToKeep(Instant now) {
     if (isReported(now)) {
@@ -446,7 +448,8 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
 
   /**
    * Returns whether mutating admission rewrites the image registry in the StatefulSet, but has not
-   * done so in the preflight pod.
+   * done so in the preflight pod. The preflight pod may then fail to pull an image that the
+   * database pods could pull.
    */
   private boolean lacksImageRewrite() {
     ClusterResource resource = observed.resource();

@@ -15,8 +15,9 @@ public final class PreflightPodPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
     List<Preflight> all = Preflight.of(context.observed(), context.cache());
-    // If the database pods could not be scheduled with the change, the change waits anyway. A small
-    // preflight pod would only run until its deadline, so none is created.
+    // If the database pods could not be scheduled with the change, the change waits anyway. A
+    // preflight pod with reduced resources would be of no use, so only the full-size pod may be
+    // created. That pod shows what the real scheduler does.
     boolean fits = SchedulingCheck.of(context.observed()).obstacle(all).isEmpty();
     return PolicyResult.of(
         all.stream()

@@ -23,8 +23,8 @@ public final class PreflightResultPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
     List<Preflight> all = Preflight.of(context.observed(), context.cache());
-    // The waits are checked before the failures, because a preflight pod can exceed its deadline
-    // merely by waiting.
+    // A preflight pod can exceed its deadline merely because the change waits, which looks like a
+    // failure. Scheduling and room are therefore checked before the failures.
     Optional<String> obstacle = SchedulingCheck.of(context.observed()).obstacle(all);
     if (obstacle.isPresent()) {
       return PolicyResult.waitFor(Reason.CHANGE_UNSCHEDULABLE, obstacle.get(), RECHECK);

@@ -32,7 +32,8 @@ record QuotaCheck(
    * Returns whether the quotas will admit the replacement of a pod once the old pod is gone.
    *
    * <p>The API server's rejection has exact figures, including defaults and injected containers,
-   * but only for the first quota that is exceeded. The other quotas are compared with the template.
+   * but only for the first quota that is exceeded. The other quotas are compared with the pod
+   * template.
    *
    * @param rejection such as {@code exceeded quota: team, requested: pods=1, used: pods=3, limited:
    *     pods=3}
@@ -73,7 +74,10 @@ record QuotaCheck(
                     .isPresent());
   }
 
-  /** A quota that is already exceeded still admits a pod that uses none of that resource. */
+  /**
+   * Returns whether the quota has room for the {@code needed} amounts once the running pod is gone.
+   * A quota that is already exceeded still admits a pod that uses none of that resource.
+   */
   private static boolean fits(
       JsonObject quota, SchedulingConstraints running, Function<String, BigDecimal> needed) {
     return quota.map("status").map("hard").entries().keySet().stream()

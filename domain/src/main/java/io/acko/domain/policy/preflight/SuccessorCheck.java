@@ -38,9 +38,9 @@ import java.util.TreeMap;
  * The pod then keeps running, but Kubernetes would not start it again. A dry run of the real pod
  * checks admission, and {@link PodPlacement} checks scheduling.
  *
- * <p>The result can be wrong. A policy may treat the operator and the StatefulSet controller
- * differently, and an autoscaler adds a Kubernetes node only once a pod is Pending. For that reason
- * {@code spec.lifecycle.preflight: false} switches the check off.
+ * <p>The result can be wrong. An admission policy may treat the operator and the StatefulSet
+ * controller differently, and an autoscaler adds a Kubernetes node only once a pod is Pending. For
+ * that reason {@code spec.lifecycle.preflight: false} switches the check off.
  */
 public final class SuccessorCheck {
   /** The text that is appended to the advice if the user can override the wait. */
@@ -173,7 +173,10 @@ public final class SuccessorCheck {
   }
 
   /**
-   * In the dry run a quota counts both the pod and its successor, but they never exist together.
+   * Returns whether a quota's rejection of the dry run can be ignored. In the dry run, a quota
+   * counts both the running pod and its successor, although they never exist together. The
+   * rejection is ignored unless {@link QuotaCheck} refuses the successor even without the running
+   * pod.
    */
   private static boolean isOnlyCountedTwice(Reading<PodPlacement> placement, Failure failure) {
     return failure.reason() == FailureReason.QUOTA_EXCEEDED
@@ -212,8 +215,9 @@ public final class SuccessorCheck {
   /**
    * Returns why a pod cannot leave its blocked Kubernetes node; empty if it can.
    *
-   * <p>If the pod's server is down anyway, or the user has switched the check off, only the volumes
-   * count. No autoscaler can add a Kubernetes node that reaches a local volume.
+   * <p>If the pod's server is down anyway, or the user has switched the check off, only access to
+   * the volumes is checked. That part is never skipped, because no autoscaler can add a Kubernetes
+   * node that reaches a local volume.
    */
   public static Optional<String> moveObstacle(ObservedCluster observed, ObservedPod pod) {
     boolean checksAll =

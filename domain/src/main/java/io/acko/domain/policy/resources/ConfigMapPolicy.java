@@ -20,8 +20,8 @@ public final class ConfigMapPolicy implements ReconcilePolicy {
     List<WriteStep> steps = new ArrayList<>(ConfigMapSteps.of(context));
     List<ObjectRef> written = steps.stream().map(WriteStep::target).toList();
     // A pod that was copied from another Kubernetes namespace waits for the new ConfigMap. The
-    // kubelet refreshes a mounted ConfigMap only about once a minute, or when the pod changes, so
-    // the pod is annotated.
+    // kubelet refreshes a mounted ConfigMap only about once a minute, or when the pod changes.
+    // Annotating the pod therefore shortens its wait.
     for (ObservedPod pod : context.observed().pods()) {
       CopiedRack.awaitedBy(context.observed(), pod)
           .filter(rack -> written.contains(context.names().configMap(rack.id())))

@@ -59,6 +59,8 @@ final class ConfigMapSteps {
     List<Rack> racks = RemovedRacks.withDesired(context.observed());
     for (Rack rack : racks) {
       Optional<CopiedRack> copied = CopiedRack.of(context.observed(), rack.id());
+      // Pods that were copied from another Kubernetes namespace may still have annotations with the
+      // operator's instructions for the original pods. CopiedPodPolicy must clear them first.
       if (copied.filter(CopiedRack::mayHaveCopiedInstructions).isPresent()) {
         continue; // The new ConfigMap would let the pods act on those instructions.
       }

@@ -22,14 +22,14 @@ import java.util.TreeMap;
 /**
  * Keeps Aerospike's {@code min-cluster-size} at the value that {@link MinClusterSize} computes, on
  * the running servers and in the ConfigMaps. With fewer members than that, the servers refuse
- * clients, which protects the records on the missing pods.
+ * clients, so that a client cannot overwrite a record whose only copies are on the missing pods.
  *
  * <p>The policy restarts no pod, and also runs while the spec cannot be applied.
  */
 public final class MinClusterSizePolicy {
   private MinClusterSizePolicy() {}
 
-  /** Sets the value on the running servers, including those that have no cluster. */
+  /** Sets the value on the running servers, including those that have not joined a cluster. */
   public static PolicyResult servers(ReconcileContext context) {
     // During hibernation and resume, HibernationPolicy sets the value.
     if (context.specUnverified() || context.operatorState().hibernation().isPresent()) {

@@ -18,14 +18,14 @@ import java.util.List;
  * Manages the metrics Service, the ServiceMonitor and the PrometheusRule.
  *
  * <p>Monitoring must never block the database, so this policy never waits. If the Prometheus CRDs
- * are not installed, it writes nothing and the condition {@code Degraded} reports that. Objects
- * with a different owner are not touched.
+ * are not installed, it skips the ServiceMonitor and the PrometheusRule, and the condition {@code
+ * Degraded} reports that. Objects with a different owner are not touched.
  */
 public final class MonitoringPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    // The desired state is unknown without the template.
+    // The desired state is unknown while the template in spec.templateRef is unavailable.
     if (context.resource().template() instanceof TemplateResolution.Unavailable) {
       return new PolicyResult.InSync();
     }

@@ -14,8 +14,8 @@ import java.util.Optional;
  * Manages the NetworkPolicy or CiliumNetworkPolicy that the spec requests.
  *
  * <p>Community Edition has no authentication: any server that reaches the heartbeat port joins the
- * cluster and receives data. Any client can delete all data. A policy of the other kind is deleted
- * only once the desired one exists.
+ * cluster and receives data. Any client can delete all data. When the user switches between the two
+ * kinds of network policy, the old one is therefore deleted only once the new one exists.
  *
  * <p>If the requested policy cannot be written, a new cluster creates no pod. A cluster that has
  * pods keeps running and is still updated and repaired, and its status reports the missing policy.

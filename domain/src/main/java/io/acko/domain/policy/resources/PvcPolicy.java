@@ -33,9 +33,10 @@ import java.util.stream.Stream;
  * pod reuse a stale PVC, the PVC is marked for wiping.
  *
  * <p>PVCs are identified by the cluster UID label, because names are ambiguous between clusters and
- * a recreated cluster has the same name (F047, F048 in known-faults.md). Deletions are derived in
- * every reconcile, so a crash loses none (F046 in known-faults.md). A PVC may hold the last
- * replica, so it is deleted only after the scale-down is verified and the cluster is stable.
+ * a recreated cluster has the same name (F047, F048 in known-faults.md). Every reconcile determines
+ * again which PVCs to delete, so no deletion is forgotten after an operator crash (F046 in
+ * known-faults.md). A PVC may hold the last replica, so it is deleted only after the scale-down is
+ * verified and the cluster is stable.
  */
 public final class PvcPolicy implements ReconcilePolicy {
   private static final String WHY = "its pod was scaled down and cascadeDelete is true";
@@ -88,9 +89,9 @@ public final class PvcPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Adds a missing Argo CD annotation to the PVC of a hibernated or scaled-down pod. The step
-   * writes only the annotation. Applying the whole manifest would also add the cluster UID label,
-   * which allows the deletion of the PVC.
+   * Protects the PVC of a hibernated or scaled-down pod from deletion by Argo CD, by adding a
+   * missing annotation. The step writes only the annotation. Applying the whole manifest would also
+   * add the cluster UID label, which allows the deletion of the PVC.
    */
   private static Optional<WriteStep> protectUnused(ReconcileContext context, Pvc pvc) {
     ObservedObject object = pvc.object();
@@ -123,6 +124,7 @@ public final class PvcPolicy implements ReconcilePolicy {
     return PolicyResult.of(keep(context.observed(), small));
   }
 
+  /** Returns the steps that bring the metadata and sizes of these PVCs up to date. */
   private static List<WriteStep> keep(ObservedCluster observed, Stream<Pvc> pvcs) {
     return pvcs.filter(pvc -> !pvc.object().terminating())
         .flatMap(pvc -> keep(observed, pvc).stream())
@@ -172,6 +174,10 @@ public final class PvcPolicy implements ReconcilePolicy {
         && context.isStable();
   }
 
+  /**
+   * Returns whether the PVC is left over from a scale-down, and {@code cascadeDelete} applies to
+   * it.
+   */
   private static boolean isAbandoned(ReconcileContext context, RackTopology topology, Pvc pvc) {
     ClusterSpec spec = context.spec();
     return !pvc.object().terminating()
@@ -181,7 +187,11 @@ public final class PvcPolicy implements ReconcilePolicy {
         && isScaledDown(spec, topology, pvc);
   }
 
-  /** Returns whether the pod was scaled down or its rack removed. Retained pods do not count. */
+  /**
+   * Returns whether the pod was scaled down or its rack removed. The result is false for a
+   * hibernated pod, and for a member whose StatefulSet was scaled down manually: see {@link
+   * RackStatefulSet#retainedReplicas}.
+   */
   private static boolean isScaledDown(ClusterSpec spec, RackTopology topology, Pvc pvc) {
     Optional<RackStatefulSet> set = topology.forRack(pvc.rack());
     return set.map(one -> one.isObserved() && pvc.ordinal() >= one.retainedReplicas())

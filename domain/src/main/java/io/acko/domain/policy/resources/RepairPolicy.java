@@ -28,9 +28,9 @@ import java.util.stream.Stream;
  * Keeps the database running while the spec cannot be applied.
  *
  * <p>Normally the policies that apply the spec also undo the deletion of an object, or a manual
- * scale-down of a StatefulSet. They do not run while the circuit breaker is open, the spec is
- * invalid or a change waits. This policy then restores what ran before, so that a mistake in the
- * spec and a deleted StatefulSet do not add up to an outage.
+ * scale-down of a StatefulSet. Those policies do not run while the circuit breaker is open, the
+ * spec is invalid or a change waits. This policy then restores what ran before, so that a mistake
+ * in the spec and a deleted StatefulSet do not together cause an outage.
  *
  * <p>The policy builds the objects from the accepted spec, which is the last one that passed all
  * checks. If that spec is known not to work ({@link Milestones#acceptedSpecFails}), it uses the
@@ -121,6 +121,7 @@ public final class RepairPolicy {
    * is restored too, because it may hold the only copy of a record.
    */
   private static boolean awaitsStatefulSet(ReconcileContext context) {
+    // If the operator's repair keeps failing, the user can end the wait by disabling the preflight.
     boolean isOverridden =
         !context.resource().lifecycle().hasPreflight()
             && context.observed().status().problem(Reason.PROTECTION_DEGRADED).isPresent();
@@ -191,7 +192,11 @@ public final class RepairPolicy {
             .anyMatch(since -> context.now().isAfter(since.plus(LONGEST_START)));
   }
 
-  /** A hibernated cluster has no pods to restore, and a resume is a change of the spec. */
+  /**
+   * Returns whether this policy may restore anything. That requires an accepted spec and a cluster
+   * that has formed before. A hibernated cluster has no pods to restore, and its resume is left to
+   * the policies that apply the spec.
+   */
   private static boolean isRepairable(ReconcileContext accepted) {
     return !accepted.specUnverified()
         && accepted.hasEverFormed()
@@ -208,6 +213,10 @@ public final class RepairPolicy {
     return hasFailed(accepted) && source(accepted).spec().rack(removed.rack()).isPresent();
   }
 
+  /**
+   * Returns the context from which objects are restored. It has the accepted spec, unless that spec
+   * is known to fail and an applied spec exists.
+   */
   private static ReconcileContext source(ReconcileContext accepted) {
     return hasFailed(accepted) ? accepted.withAppliedSpec().orElse(accepted) : accepted;
   }

@@ -38,8 +38,8 @@ final class ServiceSteps {
   /**
    * Returns whether the seed Service must include unready pods. Normally it uses only ready pods,
    * because a client needs just one to discover the cluster. After all pods have restarted,
-   * however, the servers can serve for a long time before any pod is ready. Pods with a readiness
-   * gate are meant to get no traffic even then.
+   * however, the servers can serve for a long time before any pod is ready. The result is false if
+   * a pod has a readiness gate, because such a pod must get no traffic until it is ready.
    */
   private static boolean hasOnlyJoiningPods(ReconcileContext context) {
     List<ObservedPod> pods = context.observed().pods();

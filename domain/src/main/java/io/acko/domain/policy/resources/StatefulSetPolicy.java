@@ -77,7 +77,8 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
   /**
    * Returns whether the cluster has just become stable without a pod that was scaled down manually.
    * The stored status still lists that pod, so this reconcile would restore it with outdated
-   * records. The next reconcile recognizes its PVCs as stale.
+   * records. The StatefulSets therefore wait for the next reconcile, which recognizes the pod's
+   * PVCs as stale.
    */
   private static boolean wouldRestoreFormerMember(ReconcileContext context) {
     Optional<StableClusterSnapshot> stable = context.operatorState().disruption().lastStable();
@@ -87,9 +88,9 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
   }
 
   /**
-   * The pod template of a removed rack follows the spec until its last pod is gone. PVC templates
-   * are immutable, so the StatefulSet is left unchanged if the current spec would give it different
-   * PVC templates.
+   * Updates the StatefulSet of a rack that was removed from the spec. Its pod template still gets
+   * the changes of the spec until its last pod is gone. PVC templates are immutable, so the
+   * StatefulSet is left unchanged if the current spec would give it different PVC templates.
    */
   private static List<WriteStep> removedRack(ReconcileContext context, Rack rack) {
     ObjectRef ref = context.names().statefulSet(rack.id());
@@ -113,8 +114,8 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Returns whether mutating admission has changed the PVC templates. Admission would change the
-   * templates of a recreated StatefulSet too.
+   * Returns whether mutating admission has changed the PVC templates. Recreating the StatefulSet
+   * would not remove such a difference, because admission would change the new templates too.
    */
   static boolean hasMutatedClaims(ReconcileContext context, Rack rack, RackStatefulSet set) {
     return StatefulSetMutations.changedFields(

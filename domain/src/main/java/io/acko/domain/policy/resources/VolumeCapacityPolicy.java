@@ -9,8 +9,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Holds back a configuration with more or larger data files until the PVCs have grown. The files
- * are sparse, so a server would start on a smaller volume and abort when that is full (8.1.2).
+ * Delays a configuration with more or larger data files until the PVCs have grown. The files are
+ * sparse, so a server would start even if its volume is too small for them. It would then abort
+ * when the volume is full (server 8.1.2).
  */
 public final class VolumeCapacityPolicy implements ReconcilePolicy {
   private static final String REMOVED = " (or keep the old files until its rack is gone)";

@@ -18,7 +18,8 @@ final class BlockedScaleUp {
   private BlockedScaleUp() {}
 
   static Optional<PolicyResult> of(ReconcileContext context) {
-    // Until a scale-down is verified, its PVC may hold the last replica and must not be deleted.
+    // Until a scale-down is verified, its PVC may hold the last replica and must not be deleted. No
+    // PVC is therefore reported as stale yet.
     if (context.operatorState().journal().scaleDown().isPresent()) {
       return Optional.empty();
     }

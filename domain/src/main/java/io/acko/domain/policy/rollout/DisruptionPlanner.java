@@ -38,19 +38,20 @@ import java.util.Set;
  *   <li><b>Record.</b> If all safety checks pass, the disruption is written to the status with the
  *       UIDs of its pods, the cluster key and the time. No pod is touched. While it is recorded,
  *       the PDB blocks evictions.
- *   <li><b>Confirm.</b> A later reconcile runs all checks again. The steps are released if the
+ *   <li><b>Confirm.</b> A later reconcile runs all checks again. The steps are returned if the
  *       checks pass, the pod UIDs and the cluster key equal the recorded ones, and the delay in
  *       {@link io.acko.domain.disruption.ReconcileDelays} has elapsed. If a recorded value differs,
- *       the first phase starts again. The delay usually begins with the first reading of the
- *       cluster key, so it overlaps with migrations (ADR 0018). {@link DisruptionCheckResult} has
- *       the exceptions.
+ *       the first phase starts again. The delay usually counts from the time at which the operator
+ *       first read this cluster key. It can therefore elapse during the migrations after the
+ *       previous restart (ADR 0018). {@link DisruptionCheckResult} has the exceptions.
  * </ol>
  *
  * <p>One check is not enough, because the other nodes report the old cluster key for up to 2.9 s
  * after a node has stopped. The record is kept in the status so that a new leader knows which pods
  * the previous one may have deleted.
  *
- * <p>In both phases, a restart also needs the answer of {@link SuccessorCheck}.
+ * <p>In both phases, {@link SuccessorCheck} also checks that Kubernetes could start a restarted pod
+ * again.
  *
  * <p>A recorded disruption that is no longer requested, or no longer safe, is cancelled and then
  * fenced (ADR 0047), so that a delayed write cannot carry it out.
@@ -190,6 +191,8 @@ public final class DisruptionPlanner {
     Set<SafetyCheck> checks = EnumSet.noneOf(SafetyCheck.class);
     List<String> shown = new ArrayList<>();
     for (FailedSafetyCheck blocker : blockers) {
+      // For the first message of a check, the limit applies to the number of earlier checks. For
+      // further messages, it applies to the number of messages shown.
       int before = checks.add(blocker.check()) ? checks.size() - 1 : shown.size();
       if (before < MAX_REPORTED_BLOCKERS) {
         shown.add(blocker.message());

@@ -21,8 +21,9 @@ import java.util.List;
  * read from the last spec that passed all checks, so a newer spec that waits or fails does not
  * delay the replacement.
  *
- * <p>It does not wait while a safety check fails, because a wait would block the changes and
- * repairs that can make the check pass. The condition {@code DisruptionBlocked} reports the check.
+ * <p>While a safety check fails, the policy does not replace the pod. It does not return a wait
+ * either, because a wait would block the changes and repairs that can make the check pass. The
+ * condition {@code DisruptionBlocked} reports the check.
  */
 public final class LostPodPolicy implements ReconcilePolicy {
   @Override

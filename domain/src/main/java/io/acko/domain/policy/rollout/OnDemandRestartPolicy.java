@@ -36,7 +36,10 @@ public final class OnDemandRestartPolicy implements ReconcilePolicy {
         .orElseGet(PolicyResult.InSync::new);
   }
 
-  /** Waits for the previously restarted pod, even if maxIgnorablePods would ignore it. */
+  /**
+   * Restarts the next pod once the previously restarted pod is ready. It waits for that pod even if
+   * {@code maxIgnorablePods} would let the safety checks ignore an unready pod.
+   */
   private static PolicyResult advance(ReconcileContext context, OperationState run) {
     List<ObservedPod> remaining = remaining(context, run);
     if (remaining.size() < run.pendingPods().size()) {

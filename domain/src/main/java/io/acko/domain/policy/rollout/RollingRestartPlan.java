@@ -93,7 +93,8 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
    *   <li>a pod that has formed a separate cluster;
    *   <li>a pod whose local volume is lost;
    *   <li>a pod that keeps a new cluster from creating its other pods;
-   *   <li>a broken pod that is to restart empty, because it needs all other pods to refill it.
+   *   <li>a broken pod that the user wants to restart with empty storage. It comes last, because it
+   *       needs all other pods to get its records back.
    * </ol>
    */
   Optional<ObservedPod> nextRepair() {
@@ -131,11 +132,12 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
    * order is:
    *
    * <ol>
-   *   <li>An unready pod that is up to date restarts alone, because the others wait until it is
-   *       Ready.
-   *   <li>Pods that lack an Aerospike namespace, because another pod may hold its only replica.
-   *   <li>Pods that ran out of free storage blocks, because they can stall migrations and lack
-   *       writes.
+   *   <li>An unready pod that is up to date, but needs a restart because of an operation or a
+   *       blocked Kubernetes node. It restarts alone, because the others wait until it is Ready.
+   *   <li>Pods that lack an Aerospike namespace, because another pod may hold the only replica of
+   *       that namespace's records.
+   *   <li>Pods that ran out of free storage blocks, because they can stall migrations and may have
+   *       missed writes.
    *   <li>Unready pods, so that a change that does not fix them reaches no healthy pod.
    *   <li>All other pods.
    * </ol>
@@ -170,8 +172,8 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
 
   /**
    * Returns whether a pod must be restarted although a scale-down will remove it. A pod that serves
-   * but fails its readiness probe blocks the restart or removal of every other pod. Unless it is
-   * the next to be removed, its turn might never come.
+   * but fails its readiness probe blocks the restart or removal of every other pod. If another pod
+   * must be restarted or removed first, the scale-down might never reach this pod.
    */
   private boolean mustRestartBeforeRemoval(ObservedPod surplus) {
     RackTopology topology = safety.topology();
@@ -194,7 +196,10 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
         .is(false);
   }
 
-  /** With {@code OrderedReady}, a pod is not recreated while an earlier one is unready. */
+  /**
+   * Returns a sort key that orders unready pods by ascending ordinal if {@code OrderedReady} is
+   * used. Kubernetes then does not recreate a pod while one with a lower ordinal is unready.
+   */
   private int creationOrder(ObservedPod pod) {
     if (pod.ready() || !OrderedPodCreation.applies(observed)) {
       return 0;
@@ -238,7 +243,10 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
         observed.spec(), observed.names(), safety.operatorState().operation(), pod);
   }
 
-  /** Checks this rack only, because a change may affect a single rack. */
+  /**
+   * Returns whether a ready pod of this rack already runs the change. Other racks do not count,
+   * because a change may affect a single rack.
+   */
   private boolean hasUpdatedPod(RackStatefulSet set) {
     return observed.pods().stream()
         .filter(pod -> set.pods().contains(pod.name()))

@@ -17,8 +17,8 @@ import java.util.Optional;
  * <p>Unhealthy outdated pods go first, because the cluster cannot become stable without them. Then
  * one pod is restarted, and the rest follow in batches. Each batch waits until the previous one has
  * rejoined and migrations have finished, so a bad change affects only the first pod. An up-to-date
- * pod is not replaced for being unready, unless its local volume is lost, an operation names it, or
- * its Kubernetes node is blocked.
+ * pod is not replaced for being unready, unless its local volume is lost, {@code spec.operations}
+ * requests its restart, or its Kubernetes node is blocked.
  */
 @Provisional(only = {"new", "evaluate"})
 public final class RollingRestartPolicy implements ReconcilePolicy {
@@ -47,8 +47,8 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
   }
 
   /**
-   * During a resume, only pods that are down are repaired. The other unready pods are only waiting
-   * for the pods that are down.
+   * During a resume from hibernation, only pods that are down are repaired. The other unready pods
+   * are only waiting for the pods that are down.
    */
   private static boolean needsRepair(ReconcileContext context, ObservedPod pod) {
     return context.operatorState().hibernation().isEmpty() || pod.server().isKnownToBeDown();

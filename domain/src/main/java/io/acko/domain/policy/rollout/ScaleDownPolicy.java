@@ -45,7 +45,11 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
         SafetyCheck.OTHER_PODS_READY.reason(), "The scale-down is waiting: " + why);
   }
 
-  /** An empty StatefulSet is kept while its last pod may still be restored by a rollback. */
+  /**
+   * Deletes the objects of racks that were removed from the spec. Nothing is deleted until the last
+   * scale-down is verified. If records are missing, the operator needs the empty StatefulSet to
+   * restore the removed pod.
+   */
   private static Optional<PolicyResult> cleanup(ReconcileContext context, RackTopology topology) {
     if (context.operatorState().journal().scaleDown().isPresent()) {
       return Optional.empty();

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * is restored with its PVC, which may hold their only replica.
  *
  * <p>If the counts match, the other Aerospike nodes get {@code tip-clear} and {@code
- * services-alumni-reset}. Otherwise they would look for the removed node forever.
+ * services-alumni-reset}. Without these commands, they would look for the removed node forever.
  *
  * <p>This policy runs before the restart policies, because a restart and the verification would
  * otherwise wait for each other.
@@ -80,7 +80,11 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
     };
   }
 
-  /** Removing a pod that was not ready cannot change the record counts. */
+  /**
+   * Describes the records that are missing after the scale-down; empty if there are none. If the
+   * removed pod was not ready, nothing is compared, because its removal cannot change the record
+   * counts.
+   */
   private static Optional<String> missing(ReconcileContext context, Disruption scaleDown) {
     return scaleDown.wasReady()
         ? RecordCountCheck.missing(

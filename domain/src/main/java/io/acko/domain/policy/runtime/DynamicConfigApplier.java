@@ -49,6 +49,10 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
             context.now().truncatedTo(ChronoUnit.MILLIS)));
   }
 
+  /**
+   * Continues a change that {@link #begin} has recorded. Sends the new values to the nodes that
+   * lack them, and starts a rollback if a value still differs after the last attempt.
+   */
   PolicyResult advance(DynamicConfigRollout rollout) {
     if (!coversAllTargets(rollout)) {
       return extend(rollout);
@@ -71,7 +75,10 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
         .allMatch(target -> target.pod().uid().equals(rollout.pods().get(target.pod().name())));
   }
 
-  /** Adds the nodes that have restarted meanwhile with the previous configuration file. */
+  /**
+   * Adds the pods that were created during the change and started with the previous configuration
+   * file. Their current values are recorded for a possible rollback.
+   */
   private PolicyResult extend(DynamicConfigRollout rollout) {
     Optional<PolicyResult> waiting = SetConfigSteps.unknown(context, plan.targets());
     if (waiting.isPresent()) {
@@ -124,8 +131,8 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
   }
 
   /**
-   * All nodes have the new values. A new replication factor takes effect with the recluster that
-   * {@link ReplicationFactorPolicy} sends once the cluster is stable.
+   * Ends the change once all nodes have the new values. A new replication factor takes effect with
+   * the recluster that {@link ReplicationFactorPolicy} sends once the cluster is stable.
    */
   private PolicyResult finish() {
     return new PolicyResult.Apply(

@@ -74,6 +74,14 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
             .toList());
   }
 
+  /**
+   * Returns a wait in two cases, both of which can occur while a pod is away:
+   *
+   * <ul>
+   *   <li>The plan changes the migration speed, and a node uses temporary migration settings.
+   *   <li>It is unsafe to lower a record eviction threshold now.
+   * </ul>
+   */
   private static Optional<PolicyResult> awaitAbsentPod(
       ReconcileContext context, DynamicConfigPlan plan) {
     // Pods change their migration settings temporarily to pause or speed up migrations. Such a

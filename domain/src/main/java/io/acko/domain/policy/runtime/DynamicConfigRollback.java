@@ -15,7 +15,9 @@ import java.util.Optional;
 /** Restores the values that the Aerospike nodes had before a dynamic configuration change. */
 record DynamicConfigRollback(ReconcileContext context, DynamicConfigRollout rollout) {
 
-  /** Rolls back a superseded change and then discards its state. */
+  /**
+   * Rolls back a change that the spec no longer requests, and then discards its stored progress.
+   */
   PolicyResult rollBackSuperseded() {
     return rollout.stage() == DynamicConfigRollout.Stage.RESTORED
         ? store(context.operatorState().withDynamicConfig(Optional.empty()))
@@ -46,6 +48,10 @@ record DynamicConfigRollback(ReconcileContext context, DynamicConfigRollout roll
                 + "spec.enableDynamicConfigUpdate to false to apply it with a rolling restart");
   }
 
+  /**
+   * Sends the previous values to the nodes that report other values. Stores the state {@code after}
+   * only in a reconcile in which no value differs or is unknown.
+   */
   private PolicyResult restoreThenStore(PersistedOperatorState after) {
     List<ConfigDrift> drifts = ConfigDrift.of(context.observed(), rollout);
     List<ConfigDrift> known = drifts.stream().filter(drift -> drift.actual().isPresent()).toList();

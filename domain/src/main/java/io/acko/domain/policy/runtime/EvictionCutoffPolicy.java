@@ -86,8 +86,8 @@ public final class EvictionCutoffPolicy implements ReconcilePolicy {
 
   /**
    * Returns whether the forecast for the present nodes reaches a limit at which the namespace
-   * evicts records. It may then get a new cutoff after every reset, so the scale-up must not wait
-   * until the cutoff is gone.
+   * evicts records. The namespace may then get a new cutoff after every reset, so the scale-up must
+   * not wait until the cutoff is gone.
    */
   private static boolean isEvicting(ReconcileContext context, String namespace) {
     return CapacityFacts.of(context.safety())

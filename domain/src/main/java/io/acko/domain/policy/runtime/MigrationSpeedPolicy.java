@@ -35,8 +35,10 @@ public final class MigrationSpeedPolicy implements ReconcilePolicy {
 
   /**
    * For a disk-based namespace, the speed is raised automatically only if one copy of its data is
-   * at most this large. The limit equals 256 KiB per partition. The receiving node makes one
-   * synchronous write per partition, which slows small partitions to the speed of the disk. Larger
+   * at most this large. The limit equals 256 KiB per partition.
+   *
+   * <p>Small partitions are safe, because the receiving node waits for one disk write per
+   * partition. That wait keeps the data from arriving faster than the disk can write it. Larger
    * partitions fill the write queue within a second, before the pod can react (measured on 8.1.2).
    */
   private static final long MAX_PACED_COPY_BYTES = 1L << 30;
@@ -127,6 +129,7 @@ public final class MigrationSpeedPolicy implements ReconcilePolicy {
             .is(true);
   }
 
+  /** Returns whether the node reports no writes that wait for its disks. */
   private static boolean keepsUp(AerospikeNodeInfo node) {
     return node.service().statistics().values().stream()
         .allMatch(statistics -> statistics.getOrDefault(ServiceStatistic.WRITE_QUEUE, 0L) == 0);

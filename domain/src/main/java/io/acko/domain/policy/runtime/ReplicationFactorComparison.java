@@ -48,7 +48,10 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
         .toList();
   }
 
-  /** Returns whether a node already runs factors that are at least as high as the desired ones. */
+  /**
+   * Returns whether at least one node already runs factors that are at least as high as the desired
+   * ones.
+   */
   boolean addsNoReplicas() {
     return observed().startedServers().stream()
         .flatMap(node -> running(node.pod()).known().stream())
@@ -113,8 +116,8 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
   }
 
   /**
-   * Returns whether the cluster is stable but its effective replication factor lags the configured
-   * one.
+   * Returns whether the cluster is stable but does not use its configured replication factor yet.
+   * The command {@code recluster} makes that factor take effect.
    */
   boolean needsRecluster() {
     return observed().servers().stream()

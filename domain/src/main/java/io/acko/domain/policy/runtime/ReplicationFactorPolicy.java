@@ -61,8 +61,9 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
     }
 
     if (!others.isEmpty()) {
-      // The capacity check is skipped here, because it would wait forever. The nodes report their
-      // usage only in a cluster, and they cannot form one until their factors are equal.
+      // If the nodes have not formed one cluster, and one node already has at least the desired
+      // factors, the capacity check is skipped. It would wait forever. The nodes report their usage
+      // only in a cluster, and they cannot form one until their factors are equal.
       if (FormedCluster.allOf(context.observed()).isEmpty() && servers.addsNoReplicas()) {
         return setFactors(context, servers, others);
       }
@@ -121,7 +122,16 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
     return new PolicyResult.Apply(steps, same, same);
   }
 
-  /** Runs when all nodes and ConfigMaps have the desired factors. */
+  /**
+   * Completes the change once all nodes and ConfigMaps have the desired factors. It takes the first
+   * of these actions that is needed:
+   *
+   * <ol>
+   *   <li>End stalled migrations.
+   *   <li>Replace an orphan, which is a pod whose server could not join the cluster.
+   *   <li>Send {@code recluster}, so that the new factors take effect.
+   * </ol>
+   */
   private static PolicyResult recover(
       ReconcileContext context, ReplicationFactorComparison servers) {
     Optional<ObservedPod> orphan =

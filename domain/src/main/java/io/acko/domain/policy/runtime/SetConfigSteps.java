@@ -116,8 +116,9 @@ final class SetConfigSteps {
   }
 
   /**
-   * Stores the rollout whatever the outcome of the steps, because only the read-back shows the
-   * result.
+   * Returns a result that runs the steps, or a wait if there are none. The progress in {@code
+   * rollout} is stored even if a step fails. Only a later read of the nodes' values shows whether
+   * the commands took effect.
    */
   static PolicyResult apply(
       ReconcileContext context, List<WriteStep> steps, DynamicConfigRollout rollout) {

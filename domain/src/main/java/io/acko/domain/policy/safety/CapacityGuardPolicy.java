@@ -48,8 +48,8 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
 
   /**
    * Waits if the new limits would stop writes or evict records. The user can accept either outcome
-   * with {@code acko.io/allow-data-loss}. A limit that would stop writes needs this annotation even
-   * if the namespace is listed as a cache.
+   * with {@code acko.io/allow-data-loss}. A namespace that the user has listed as a cache may lose
+   * records without this annotation, but still needs it for a limit that would stop writes.
    */
   private static PolicyResult byForecast(ReconcileContext context, CapacityFacts facts) {
     DataLossOverride consent = DataLossOverride.of(context.resource());
@@ -97,6 +97,11 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
                 .formatted(names.getFirst(), why, consent.hint(names)));
   }
 
+  /**
+   * Returns the Aerospike namespaces that the spec brings closer to evicting records. If no server
+   * runs or the cluster has stopped for hibernation, namespaces without persistent storage are
+   * omitted.
+   */
   private static List<String> evictingSooner(ReconcileContext context) {
     ClusterResource resource = context.resource();
     Optional<ClusterSpec> applied = resource.appliedSpec();

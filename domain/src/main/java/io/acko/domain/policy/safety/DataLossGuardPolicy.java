@@ -29,7 +29,8 @@ import java.util.stream.Stream;
  *   <li>It reverts an edit that added or enlarged data files, although a pod may already use them.
  * </ul>
  *
- * <p>The safety checks cover only pods that the operator stops. Once the ConfigMap has changed, any
+ * <p>The spec must be blocked before it reaches a ConfigMap. The safety checks of a restart are not
+ * enough, because they cover only pods that the operator stops. Once the ConfigMap has changed, any
  * pod recreated by a drain or a user starts with the new configuration.
  */
 @Provisional(only = {"new", "evaluate"})
@@ -100,7 +101,10 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
                     .stream());
   }
 
-  /** Stands in for a ConfigMap that was deleted, or edited so that it cannot be parsed. */
+  /**
+   * Returns the namespaces and factors of the last valid spec. They are used if a ConfigMap was
+   * deleted, or edited so that it cannot be parsed.
+   */
   private static Optional<ReplicationFactors> lastValidFactors(ReconcileContext context) {
     return context
         .resource()

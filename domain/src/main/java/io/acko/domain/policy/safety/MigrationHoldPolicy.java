@@ -27,6 +27,7 @@ import java.util.Set;
 public final class MigrationHoldPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
+    // The deadline is the longest time that a hold may last. Zero means no hold.
     Duration deadline = MigrationHold.desired(context.safety());
     List<WriteStep> steps = new ArrayList<>();
     for (ObservedPod pod : context.observed().pods()) {

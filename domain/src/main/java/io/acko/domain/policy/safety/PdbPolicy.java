@@ -91,8 +91,9 @@ public final class PdbPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Returns the steps together with the current operator state. Without the state, this reconcile
-   * would cancel a disruption that is recorded but has not started.
+   * Returns the steps together with the current operator state. The operator records a disruption,
+   * such as a pod restart, in that state and then closes the PDB. If no policy returned the state,
+   * this reconcile would cancel the recorded disruption.
    */
   private static PolicyResult kept(ReconcileContext context, List<WriteStep> steps) {
     return steps.isEmpty() || context.operatorState().journal().current().isEmpty()
@@ -117,8 +118,8 @@ public final class PdbPolicy implements ReconcilePolicy {
    * evictions can remove all pods of a rack. Kubernetes ignores a StatefulSet without pods when it
    * evaluates {@code maxUnavailable}, and would allow another eviction too early (ADR 0027).
    *
-   * <p>With {@code minAvailable}, each added pod allows one more eviction, so the PDB is closed
-   * before a scale-up.
+   * <p>With {@code minAvailable}, each added pod allows one more eviction, so the operator closes
+   * the PDB before a scale-up.
    */
   private static Manifest manifest(
       ReconcileContext context, Optional<ObservedObject> budget, JsonValue requested) {
@@ -142,7 +143,7 @@ public final class PdbPolicy implements ReconcilePolicy {
     }
     // A PDB cannot have both minAvailable and maxUnavailable, and an apply cannot remove a field
     // that another manager also owns. The operator first sets maxUnavailable to 0%, and so becomes
-    // the only owner of that field.
+    // the only owner of that field. A later reconcile can then replace it with minAvailable.
     return evictions > 0 && (hasMin || budget.stream().allMatch(PdbPolicy::isClosed))
         ? PdbManifest.withMinAvailable(context.resource(), Math.max(0, pods - evictions))
         : PdbManifest.blocking(context.resource(), existing);

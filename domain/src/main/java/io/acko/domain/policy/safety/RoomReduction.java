@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes an edit that reduces room wait for a stable cluster. Such edits are a smaller size, a lower
- * limit or threshold, and a higher replication factor.
+ * Delays a spec edit until the cluster is stable, if the edit leaves less room for records. Such
+ * edits are a smaller size, a lower limit or threshold, and a higher replication factor.
  *
  * <p>While a pod is away or partitions migrate, the nodes store more than their share. For example,
  * three nodes at 30% reach 45% during a drain, so {@code evict-used-pct: 40} would evict records

@@ -11,12 +11,13 @@ import io.acko.domain.state.topology.AccessAddressResolver;
 import java.util.Optional;
 
 /**
- * Annotates waiting pods with the access addresses that they cannot determine themselves.
+ * Gives a starting pod its access addresses, which its server advertises to clients. A pod that
+ * cannot determine these addresses itself waits until this policy writes them to an annotation.
  *
  * <p>External node addresses and node ports are in objects that a database pod should not have RBAC
- * permission to read. An unknown address is awaited, because a wrong one would send clients to the
- * wrong server (B100 in known-faults.md). The address of a running server is never changed; the
- * condition {@code Degraded} reports a difference.
+ * permission to read. While an address is unknown, the pod keeps waiting, because a wrong address
+ * would send clients to the wrong server (B100 in known-faults.md). The address of a running server
+ * is never changed. If that address becomes outdated, the condition {@code Degraded} reports it.
  */
 public final class AccessAddressPolicy implements ReconcilePolicy {
 

@@ -58,8 +58,10 @@ record MajorityCluster(Optional<String> key, List<ObservedMembership> all) {
   /**
    * Returns whether a node is known to be outside the majority.
    *
-   * <p>During a cluster change, nodes report the new cluster at different times. So both clusters
-   * must be consistent: the number of nodes with a key equals the size that each of them reports.
+   * <p>During a cluster change, nodes report the new cluster at different times. A different
+   * cluster key alone therefore proves nothing. The majority must be consistent, and so must the
+   * node's own cluster if it has one. A cluster is consistent if, for example, three nodes report
+   * its key and each of them reports the size 3.
    */
   boolean excludes(ObservedMembership one) {
     boolean inNone = one.member().is(false);

@@ -15,9 +15,9 @@ import java.util.Optional;
  * cluster. Such a node looks healthy, but its clients read nothing and their writes are discarded
  * later.
  *
- * <p>The policy sets the gate's condition once a pod has joined the majority of the nodes and
- * received its data. A new pod can become ready before that, but its readiness probe fails once the
- * condition is false.
+ * <p>The policy sets the gate's condition to true once a pod has joined the majority of the nodes
+ * and received its data. A new pod has no such condition yet, and can become ready without it. Its
+ * readiness probe fails once the policy sets the condition to false.
  *
  * <p>The condition becomes false only if the node is known to be outside the majority. Migrations
  * or missing responses are not enough, because they could empty the Service of a healthy database.

@@ -56,6 +56,7 @@ public final class RefillPolicy implements ReconcilePolicy {
     return PolicyResult.of(steps);
   }
 
+  /** Returns the command for the init container; empty to leave the present command unchanged. */
   private static Optional<String> command(
       ReconcileContext context, ObservedPod pod, ObservedRefill container) {
     Optional<Refill> own = refillOf(context.operatorState(), pod);
@@ -89,7 +90,11 @@ public final class RefillPolicy implements ReconcilePolicy {
   /**
    * Returns the command {@code refill KEY IGNORE_MIGRATIONS NAMESPACE,... HOST:PORT...}, which lets
    * the pod empty its storage. The result is empty until the other pods have formed one cluster
-   * without this pod. That cluster may include pods that a scale-up has added.
+   * without this pod. That cluster may include pods that a scale-up has added. {@code KEY} is its
+   * cluster key, and the addresses are those of its members.
+   *
+   * <p>Returns {@code keep} instead if a namespace to refill is no longer replicated, or if the
+   * refill waits for migrations and a node is full.
    */
   private static Optional<String> authorization(ObservedCluster observed, Refill refill) {
     Optional<String> key =

@@ -6,7 +6,9 @@ import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.topology.PodFailures;
 
 /**
- * Fails the reconcile permanently if the server rejects the desired revision at startup.
+ * Fails the reconcile permanently if a pod already has the desired image and configuration, and its
+ * Aerospike server refuses to start with them. This does not apply if that revision is known to
+ * have run before.
  *
  * <p>Transient failures of pods are only reported. The kubelet retries them, and an open circuit
  * breaker would stop the repair of other pods.

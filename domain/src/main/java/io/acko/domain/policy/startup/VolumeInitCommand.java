@@ -31,6 +31,11 @@ final class VolumeInitCommand {
         .filter(command -> !current.equals(Optional.of(command)));
   }
 
+  /**
+   * Returns {@link #START} if no volume is being erased. Otherwise returns {@code prepare THREADS
+   * VOLUME=METHOD...}. The suffix {@code ,unlessUsed} after a method makes the script keep that
+   * volume if it has been used.
+   */
   private static String desired(List<VolumeInitStateMachine> volumes, int threads) {
     return volumes.stream().noneMatch(VolumeInitStateMachine::isInProgress)
         ? START

@@ -39,9 +39,9 @@ import java.util.stream.Stream;
  * with a second operator, the worst result is thus a rejected write or a volume that is not erased.
  * A PVC whose state is missing or unreadable may hold data, and is never erased.
  *
- * <p>A pod in {@link InitializedPods} can also start while the operator is down. A replaced PVC of
- * such a pod may therefore hold data although it is marked as new. In that case the command makes
- * the script keep the volume if it has been used (ADR 0069).
+ * <p>A pod in {@link InitializedPods} can also start while the operator is down. If the PVC of such
+ * a pod was replaced, the PVC may therefore hold data although it is still marked as new. In that
+ * case the command makes the init container keep the volume if it has been used (ADR 0069).
  */
 public final class VolumeInitPolicy implements ReconcilePolicy {
 

@@ -31,7 +31,10 @@ record VolumeInitStateMachine(
         .orElseGet(() -> ofStarted(pod.uid()));
   }
 
-  /** A pod that did not wait for a command may already have written data. */
+  /**
+   * Returns the next state if the pod does not wait for the operator's command. The pod may already
+   * have written data, so a volume that was due to be erased is marked as in use instead.
+   */
   private Optional<VolumeInitState> ofStarted(Uid pod) {
     return switch (state) {
       case VolumeInitState.Pending _, VolumeInitState.InProgress _ ->
@@ -40,6 +43,7 @@ record VolumeInitStateMachine(
     };
   }
 
+  /** Returns the next state if the pod waits for the operator's command, or has received it. */
   private Optional<VolumeInitState> ofWaiting(Uid pod, ObservedVolumeInit volumeInit) {
     return switch (state) {
       case VolumeInitState.Pending(VolumeInitState.Task task, String marker) ->
@@ -90,8 +94,8 @@ record VolumeInitStateMachine(
   }
 
   /**
-   * Returns whether the script must skip the erasing if it finds that the volume was used. This
-   * never applies to a wipe, because the user has approved erasing that data.
+   * Returns whether the pod's init script must skip the erasing if it finds that the volume was
+   * used. This never applies to a wipe, because the user has approved erasing that data.
    */
   boolean keepsUsedVolume() {
     return mayHaveStarted
