@@ -1,6 +1,7 @@
 /**
- * The pure core: values in, values out. Nothing here reads a clock, draws a random number, logs, or
- * touches the world; time and everything seen of the world are arguments.
+ * The operator's decisions, as functions without side effects. No code here reads a clock, draws a
+ * random number, logs, or calls another system. The time and the observed state are passed as
+ * arguments.
  */
 @NullMarked
 package io.acko.domain;

@@ -27,7 +27,12 @@ public final class PodMetadata {
 
   private PodMetadata() {}
 
-  /** Returns the value of {@link ObjectNames#CUSTOM_METADATA}; empty without such metadata. */
+  /**
+   * Returns the value of the annotation {@link ObjectNames#CUSTOM_METADATA}; empty if the user has
+   * set no labels or annotations. The value is a digest followed by the user's keys, such as {@code
+   * DIGEST labels:team annotations:owner}. With this list, {@link #patch} can remove a key that is
+   * no longer in the spec.
+   */
   static Optional<String> index(CustomMetadata user) {
     JsonObject all =
         JsonObject.of("labels", JsonObject.ofTexts(user.labels()))
@@ -54,6 +59,7 @@ public final class PodMetadata {
     if (current.equals(desired)) {
       return Optional.empty();
     }
+    // Each entry other than a digest has the form SECTION:KEY, such as labels:team.
     return Optional.of(
         Stream.of((current + " " + desired).split(" ", -1))
             .map(entry -> entry.split(":", 2))
@@ -68,6 +74,10 @@ public final class PodMetadata {
                 JsonObject::overlaidBy));
   }
 
+  /**
+   * Returns a patch that copies one key from the template. If the template lacks the key, the value
+   * is null, which removes the key from the pod.
+   */
   private static JsonObject copy(JsonObject template, String section, String key) {
     return JsonObject.of(
         section, JsonObject.of(key, template.at(section, key).orElse(JsonNull.NULL)));

@@ -50,6 +50,7 @@ public record PodTemplate(
     JsonObject metadata = metadata(spec.pod().metadata());
     JsonObject annotations = metadata.map("annotations");
     JsonObject template = JsonObject.of("spec", podSpec());
+    // The template hash leaves out the user's labels and annotations, and the two other hashes.
     String digest =
         JsonDigest.of(
             template.with(

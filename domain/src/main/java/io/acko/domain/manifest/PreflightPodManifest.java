@@ -55,8 +55,8 @@ public final class PreflightPodManifest {
 
   /**
    * Fields that the containers of the preflight pod omit. Probes and hooks may depend on the real
-   * cluster, or act on it. A pod that is never restarted must not have a resize policy that
-   * restarts a container.
+   * cluster, or act on it. A resize policy that restarts a container is not allowed, because the
+   * preflight pod has {@code restartPolicy: Never}.
    */
   private static final List<String> OMITTED_CONTAINER_FIELDS =
       List.of(
@@ -82,6 +82,8 @@ public final class PreflightPodManifest {
   private final DefaultSecurityContext security;
   private final Map<String, String> labels;
   private final ServerConfig config;
+
+  /** The PVC and hostPath volumes, which the preflight pod replaces with emptyDirs. */
   private final List<Volume> replaced;
 
   private PreflightPodManifest(

@@ -39,7 +39,8 @@ final class PreflightScrape {
   static JsonObject of(
       ClusterResource owner, JsonObject exporter, int servicePort, JsonObject scratch) {
     MonitoringSettings monitoring = owner.spec().monitoring();
-    // An error that the database pods already have must not block an unrelated change.
+    // If the exporter's settings are unchanged, the script ignores an HTTP server error. An error
+    // that the database pods already have must not block an unrelated change.
     boolean isUnchanged =
         owner.appliedSpec().filter(one -> isSameExporter(one.monitoring(), monitoring)).isPresent();
     return ManifestFragments.container(ObjectNames.SCRAPE_CONTAINER, owner.spec().image())

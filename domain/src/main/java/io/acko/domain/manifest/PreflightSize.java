@@ -21,7 +21,10 @@ import java.util.stream.Stream;
 record PreflightSize(Map<String, String> requests, Map<String, String> limits) {
 
   private static final String ZERO = "0";
+
+  /** No upper bounds, so that each container keeps its own limits. */
   private static final Map<String, String> OWN_LIMITS = Map.of();
+
   private static final Map<String, String> LOW_LIMITS = amounts("500m", "512Mi");
 
   /**

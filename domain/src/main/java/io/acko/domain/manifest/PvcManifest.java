@@ -100,8 +100,9 @@ public final class PvcManifest {
   }
 
   /**
-   * Returns the annotations of a PVC. They omit the volume state, which is changed only by a
-   * separate write with a precondition.
+   * Returns the annotations of a PVC. They omit {@link ObjectNames#VOLUME_STATE}, which records
+   * whether a server may have written to the volume. That annotation is changed only by a separate
+   * write with a precondition.
    */
   static JsonObject annotations(
       ClusterResource owner, CustomMetadata user, boolean cascadeDelete, PodProfile profile) {

@@ -30,7 +30,10 @@ final class RefillScript {
 
   private RefillScript() {}
 
-  /** Returns the command, with {@code NAMESPACE=PATH} for each file, device and shadow. */
+  /**
+   * Returns the command, with {@code NAMESPACE=PATH} for each data file and device of the given
+   * Aerospike namespaces, including shadow files and shadow devices.
+   */
   static String[] command(ConfFile conf, List<String> namespaces) {
     List<String> command =
         new ArrayList<>(List.of("bash", "-c", TEXT, ObjectNames.REFILL_CONTAINER));

@@ -171,8 +171,9 @@ public record SchedulingConstraints(
   }
 
   /**
-   * Adds up the resources of a pod's containers. Init containers run one at a time, except those
-   * that are sidecars.
+   * Adds up the resources of a pod's containers. The sum includes the init containers that are
+   * sidecars. The other init containers run one at a time, so if one of them needs more than the
+   * sum, its amount is the result.
    */
   private static SortedMap<String, BigDecimal> total(
       JsonObject podSpec, UnaryOperator<JsonObject> amounts) {

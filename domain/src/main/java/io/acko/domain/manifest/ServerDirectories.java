@@ -113,7 +113,10 @@ record ServerDirectories(ConfFile conf, Storage storage, boolean canWriteToImage
     return MetadataStorage.of(conf, storage).directory();
   }
 
-  /** Returns the directory of the Lua files. The default does not follow {@code work-directory}. */
+  /**
+   * Returns the directory of the Lua files. Its default stays the same if the user changes {@code
+   * work-directory}.
+   */
   private String lua() {
     return directory("mod-lua", "user-path", HOME + "/usr/udf/lua");
   }

@@ -64,10 +64,12 @@ public final class ServerProbes {
    * is taken from there too. The name in the probe's arguments can be wrong: in a pod that was
    * copied from another Kubernetes namespace, it is the name of the original pod.
    *
-   * <p>The pod's own name must omit the cluster domain, or its lookup would not test DNS. The
-   * kubelet puts the fully qualified name into {@code /etc/hosts}. A lookup that times out counts
-   * as a name that does not resolve. The reason is that a lookup for an absent pod goes to the
-   * upstream resolver, which may be unreachable.
+   * <p>The script resolves the pod's own name to test that DNS works. That name must omit the
+   * cluster domain, because the fully qualified name would be found in {@code /etc/hosts} without
+   * DNS.
+   *
+   * <p>A lookup for an absent pod goes to the upstream resolver, which may be unreachable. A lookup
+   * that times out therefore counts as a name that does not resolve.
    */
   private static final String CHECKS =
       ShellScript.load(ServerProbes.class, "probe-readiness.sh")
@@ -133,9 +135,10 @@ public final class ServerProbes {
    * container runtime about 0.1 CPU seconds.
    */
   public static JsonObject readiness(ObjectNames names, int port, Probes tuning) {
-    // The default is a long period with a failure threshold of 1. If the user tunes the probe,
-    // other defaults apply. Otherwise the user's threshold would multiply the long period, and the
-    // user's short period would make the pod unready at the first failure.
+    // By default, the probe runs every 20 seconds, and one failure makes the pod unready. These two
+    // values fit only together: a higher threshold alone would react too slowly, and a shorter
+    // period alone too quickly. So if the user sets anything other than the timeout, the defaults
+    // are 2 seconds and 5 failures instead.
     JsonObject own = tuning.readiness();
     JsonObject timing =
         own.without("timeoutSeconds").isEmpty() ? timing(20, 1, own) : timing(2, 5, own);

@@ -61,8 +61,9 @@ public final class StatefulSetManifest {
    * The {@code volumeClaimTemplates} of a rack.
    *
    * <p>The templates are immutable. In an existing StatefulSet, they therefore keep their labels,
-   * annotations and size, and the operator updates each PVC instead. Recreating the StatefulSet
-   * would leave its pods without a controller for a moment.
+   * annotations and size, and the operator updates each PVC instead. The operator does not recreate
+   * the StatefulSet for such a change, because that would leave its pods without a controller for a
+   * moment.
    */
   public static JsonArray claimTemplates(
       ClusterResource owner, Rack rack, Optional<ObservedObject> existing, PodProfile profile) {

@@ -8,9 +8,10 @@ import java.util.Map;
 final class VolumeInitScript {
 
   /**
-   * The script polls the command file, and erases nothing until that file contains a known command.
-   * If no command arrives, a pod that the ConfigMap lists as initialized may still start on volumes
-   * that were used before (ADR 0069).
+   * The operator sends its command in a pod annotation, which the containers see as a file. The
+   * script polls that file, and erases nothing until that file contains a known command. If no
+   * command arrives, a pod that the ConfigMap lists as initialized may still start on volumes that
+   * were used before (ADR 0069).
    *
    * <p>A pod erases its volumes at most once. Completion is recorded in an emptyDir, because the
    * kubelet may rerun the init containers with a stale command.

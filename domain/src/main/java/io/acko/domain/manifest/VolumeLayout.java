@@ -49,7 +49,10 @@ record VolumeLayout(
   private static final JsonObject CONFIG_MAP_MOUNT = readOnlyMount(CONFIG_MAP_VOLUME, "/configmap");
   private static final JsonObject CONFIG_MOUNT = mount(CONFIG_VOLUME, "/etc/aerospike");
 
-  /** The mounts with the volume script, its command and its state. */
+  /**
+   * The mounts that {@link VolumeInitScript} needs: the ConfigMap with the script, the emptyDir in
+   * which the script records its progress, and the file with the operator's command.
+   */
   static final List<JsonValue> SCRIPT_MOUNTS =
       List.of(CONFIG_MAP_MOUNT, CONFIG_MOUNT, readOnlyMount(COMMAND_VOLUME, "/order"));
 

@@ -48,7 +48,10 @@ public record BackupMetadata(
     return key.name();
   }
 
-  /** Returns all spellings of the force-reconcile annotation that are set. */
+  /**
+   * Returns the force-reconcile annotations that are set. The annotation has several accepted
+   * names.
+   */
   public List<ForceRetryAnnotation> retryTokens() {
     return annotations.entrySet().stream()
         .filter(entry -> ForceRetryAnnotation.KEYS.contains(entry.getKey()))

@@ -8,7 +8,9 @@ import java.util.Optional;
  * server stops accepting writes. The server checks these limits only every ten seconds, so its
  * statistic {@code stop_writes} may still be false.
  *
- * @param figure the usage and the limit, as a clause
+ * @param figure the part of a message that gives the usage and the limit, such as "72% of its
+ *     storage is used, and stop-writes-used-pct is 70"
+ * @param remedy what the user can do
  */
 public record BreachedLimit(Reason reason, String figure, String remedy) {
   /** Returns the first limit that is reached. */

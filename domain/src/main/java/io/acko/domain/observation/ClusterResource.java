@@ -169,8 +169,8 @@ public record ClusterResource(
   /**
    * Returns how long a Kubernetes node must be lost before its pod is replaced.
    *
-   * <p>If the user removes or lengthens this time, the edit takes effect even while the rest of the
-   * new spec is not accepted. The reason is that a replacement can delete PVCs.
+   * <p>A replacement can delete PVCs. So if the user removes or lengthens this time, the edit takes
+   * effect even while the operator still works with an earlier spec.
    */
   public Optional<Duration> replaceLostPodsAfter() {
     Optional<Duration> written = LifecycleSettings.in(rawSpec).replaceLostPodsAfter();
@@ -221,8 +221,8 @@ public record ClusterResource(
   }
 
   /**
-   * Returns all spellings of the force-reconcile annotation that are set. One retry satisfies them
-   * all.
+   * Returns the force-reconcile annotations that are set. The annotation has several accepted
+   * names. If more than one is set, they cause only one retry.
    */
   public List<ForceRetryAnnotation> retryTokens() {
     List<ForceRetryAnnotation> tokens = new ArrayList<>();
@@ -244,7 +244,10 @@ public record ClusterResource(
     return copy(finalizers, annotations, spec, other, template);
   }
 
-  /** Returns a copy without the resourceVersion, and with only the applied spec as its status. */
+  /**
+   * Returns a copy for use in a cache key, which must not change with every status write. The copy
+   * has no resourceVersion, and its status has only the applied spec and the accepted spec.
+   */
   public ClusterResource withoutObservedState() {
     return new ClusterResource(
         key,

@@ -19,11 +19,15 @@ public final class ConfigHash {
   /** The ConfigMap key that holds the {@link #seal}. */
   public static final String KEY = PersistedKey.CONFIG_HASH_ENTRY.key();
 
+  /** Separates the hash of the pod template from the hash of the copied file, if they differ. */
   static final char AND = '+';
 
   private ConfigHash() {}
 
-  /** Returns the configuration hash followed by the digest of the rendered file. */
+  /**
+   * Returns the configuration hash followed by the digest of the rendered file. The digest shows
+   * later whether the file was edited manually.
+   */
   public static String seal(String hash, String file) {
     return hash + " " + JsonDigest.of(file);
   }
@@ -44,13 +48,17 @@ public final class ConfigHash {
    * Returns the hash of a pod. If the pod template and the copied file have different hashes, the
    * result combines both hashes and matches no spec.
    *
+   * @param madeFor the hash from the pod template
    * @param copied the hash that the init container reported; empty if it reported no hash
    */
   public static String of(String madeFor, String copied) {
     return copied.isEmpty() || copied.equals(madeFor) ? madeFor : madeFor + AND + copied;
   }
 
-  /** Returns the hash from a pod's annotations. A dynamic change takes precedence over the file. */
+  /**
+   * Returns the hash from a pod's annotations. If the configuration of the running server was
+   * changed dynamically, the copied file is outdated, and {@code copied} is ignored.
+   */
   public static String of(Function<String, Optional<String>> annotation, String copied) {
     boolean changed = annotation.apply(ObjectNames.DYNAMIC_CONFIG_RUN_ID).isPresent();
     return of(annotation.apply(ObjectNames.CONFIG_HASH).orElse(""), changed ? "" : copied);

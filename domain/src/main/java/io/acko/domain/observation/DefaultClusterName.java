@@ -75,10 +75,13 @@ public final class DefaultClusterName {
   }
 
   /**
-   * Returns the default name for the admission of an update. Admission sees only the
-   * AerospikeCluster and not its objects. If no Aerospike node has reported its name yet, the spec
-   * may set either of the two defaults explicitly. The reconcile checks later whether the explicit
-   * name would rename the cluster.
+   * Returns the default name with which the webhook validates an update. The webhook sees only the
+   * AerospikeCluster, and not the annotation on its objects. It therefore looks for {@code
+   * NAME.NAMESPACE} or {@code NAME} among the names that the Aerospike nodes have reported, then in
+   * the old spec, and then in the new spec. If it finds neither, it uses {@code NAME}.
+   *
+   * <p>So if no Aerospike node has reported its name yet, the user may set either name explicitly.
+   * The reconcile checks later whether that would rename the cluster.
    */
   public static String ofUpdate(ClusterKey key, JsonObject before, JsonObject after) {
     Stream<String> reported =

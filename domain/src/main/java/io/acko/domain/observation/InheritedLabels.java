@@ -65,6 +65,12 @@ public final class InheritedLabels {
     return of(spec, List.of(spec), unwatched, own);
   }
 
+  /**
+   * Returns the user's labels, without those by which a selector would select the pod.
+   *
+   * @param placed the specs whose anti-affinity and spread constraints must not count the pod
+   * @param own the labels that the pod gets in any case
+   */
   private static SortedMap<String, String> of(
       ClusterSpec spec,
       List<ClusterSpec> placed,

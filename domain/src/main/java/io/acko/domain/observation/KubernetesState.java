@@ -21,8 +21,8 @@ import java.util.function.Consumer;
  * @param pods sorted by name
  * @param seenUpTo for each kind, the resource version that its cache has reached
  * @param unserved the kinds that the API server does not serve
- * @param hosts the Kubernetes node addresses of pods that wait for their access addresses, by pod
- *     name
+ * @param hosts the addresses of a pod's Kubernetes node, by pod name. They are read for the pods
+ *     that still wait for the addresses to advertise to clients
  * @param unwatched the resources that were read directly because they have no informer
  * @param openShift whether the API server has the security context constraints of OpenShift
  * @param backups the backups, restores and schedules that name the cluster

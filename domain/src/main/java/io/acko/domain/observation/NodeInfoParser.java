@@ -33,7 +33,10 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
   /** The server counts expiration times in seconds from this instant. */
   static final Instant SERVER_EPOCH = Instant.parse("2010-01-01T00:00:00Z");
 
-  /** The default of {@code nsup-hist-period}. */
+  /**
+   * The TTL histogram is used only if the server rebuilds it at least this often. The value is the
+   * default of {@code nsup-hist-period}.
+   */
   private static final Duration MAX_HISTOGRAM_AGE = Duration.ofHours(1);
 
   /**

@@ -71,8 +71,9 @@ public record NodeOutage(ObservedPod pod, KubernetesNodeHealth node, List<String
 
   /**
    * Returns whether every record of these pods has a replica on another Aerospike node. A node
-   * counts only if it has run without interruption since the cluster was last stable. The result
-   * does not depend on migrations, which only add further replicas.
+   * counts only if it has run without interruption since the cluster was last stable. So the result
+   * is true if every Aerospike namespace then had more replicas than the number of nodes that have
+   * left, including these pods. Migrations are ignored, because they only add further replicas.
    */
   public static boolean othersHoldRecordsOf(ObservedCluster observed, List<String> pods) {
     DisruptionState history = observed.storedState().disruption();

@@ -190,6 +190,7 @@ public record ObservedCluster(
     return status().lastValidSpec().map(resource::withSpec).map(this::withResource).orElse(this);
   }
 
+  /** Records the kinds that the API server does not serve. */
   public ObservedCluster withUnserved(Set<ObjectKind> kinds) {
     return with(kubernetes.withUnserved(kinds));
   }
@@ -255,7 +256,11 @@ public record ObservedCluster(
   }
 
   /**
-   * Adds the faults that the nodes show since the previous state. Call it after {@link #withNodes}.
+   * Adds the ways in which the Aerospike nodes refuse client requests or drop records. Many of
+   * these faults show only as a rising error counter, so the responses are compared with those in
+   * {@code previous}. Call this method after {@link #withNodes}.
+   *
+   * <p>"Service" here means serving clients, not a Kubernetes Service.
    */
   public ObservedCluster withServiceSince(ServiceState previous, Instant now) {
     return new ObservedCluster(

@@ -10,9 +10,10 @@ import java.util.SortedMap;
  * @param indexBytes the primary, set and secondary indexes
  * @param recordsWithoutTtl {@code non_expirable_objects}, as of the last run of nsup, the server
  *     task that expires and evicts records
- * @param histogramWithoutTtls the number of records in the server's TTL histogram, provided that
- *     the histogram shows no record with a TTL; otherwise 0. The value is also 0 if the histogram
- *     may be more than an hour old, or if the namespace or a set has a {@code default-ttl}
+ * @param histogramWithoutTtls a second count of the records without a TTL, from the server's TTL
+ *     histogram. It is 0 if the histogram shows any record with a TTL. It is also 0 if the
+ *     histogram may be more than an hour old, or if the namespace or a set has a {@code
+ *     default-ttl}
  * @param deletes the deleted records of which this node was the master
  * @param evictions the evicted records, including replicas
  * @param truncated whether the namespace or one of its sets was truncated

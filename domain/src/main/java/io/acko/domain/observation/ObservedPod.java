@@ -187,8 +187,9 @@ public record ObservedPod(
   }
 
   /**
-   * Returns whether the pod restores temporary migration settings by itself. Pods with an older
-   * template cannot do so.
+   * Returns whether the pod has the migration agent. This script runs beside the server,
+   * temporarily speeds up or pauses migrations, and restores the settings afterwards. Pods with an
+   * older template lack the agent.
    */
   public boolean hasMigrationAgent() {
     return revision.serverMounts().stream()
@@ -333,15 +334,19 @@ public record ObservedPod(
   }
 
   /**
-   * Returns whether the server container restarted after a dynamic configuration change. The server
-   * then runs with the configuration file that the pod was created with.
+   * Returns whether a dynamic configuration change was lost because the server container has
+   * restarted. The server then runs with the configuration file that the pod was created with.
    */
   public boolean hasLostSettings() {
     return containers.dynamicConfigRunId().filter(run -> !run.equals(EVERY_RUN)).isPresent()
         && !containers.dynamicConfigRunId().equals(containers.containerRunId());
   }
 
-  /** Returns the hash of the configuration that the server actually runs with. */
+  /**
+   * Returns the hash of the configuration that the server actually runs with. If the init container
+   * has copied another configuration than the pod template names, {@code configHash} has the form
+   * {@code TEMPLATE+COPIED}, and the result is the second part.
+   */
   public String runningHash() {
     String hash = revision.configHash();
     return hash.substring(hash.lastIndexOf(ConfigHash.AND) + 1);

@@ -8,7 +8,8 @@ import java.util.SortedMap;
 /**
  * The configuration values read from running nodes with {@code get-config}.
  *
- * @param byPod the values by pod name and set-config command prefix
+ * @param byPod the values by pod name, and then by parameter. A parameter is identified by its
+ *     {@code set-config} command without the value
  */
 public record ObservedRuntimeConfig(SortedMap<String, SortedMap<String, Reading<String>>> byPod) {
   /** No node was queried. */

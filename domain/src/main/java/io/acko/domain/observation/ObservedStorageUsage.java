@@ -60,7 +60,10 @@ public record ObservedStorageUsage(
             percent -> percent > 0 && settings.getOrDefault(CapacitySetting.NSUP_PERIOD, 0L) > 0);
   }
 
-  /** Returns whether each nsup cycle looks for records to evict. */
+  /**
+   * Returns whether the data or the indexes have reached a threshold for record eviction. Each run
+   * of nsup, the server task that expires and evicts records, then looks for records to evict.
+   */
   public boolean hasReachedEvictionThreshold() {
     return usedPercent.known().orElse(0)
             >= evictionThreshold(CapacitySetting.EVICT_USED).orElse(Long.MAX_VALUE)
@@ -76,7 +79,7 @@ public record ObservedStorageUsage(
     return files > 0 ? "raise filesize" : "raise data-size";
   }
 
-  /** Describes the usage of the indexes, as a clause. */
+  /** Describes the usage of the indexes, for use inside a message. */
   public String describeIndexes() {
     return "its indexes use " + indexesPercent + "% of indexes-memory-budget";
   }

@@ -7,7 +7,7 @@ import java.util.Optional;
  * The progress of erasing a pod's new or reused volumes. The pod's init containers wait for a
  * command from the operator, erase the volumes that need it, and only then let the server start.
  *
- * @param marker names the volumes of the pod's StatefulSet that may be erased
+ * @param marker the ID that the StatefulSet puts on its pods and on the PVCs that may be erased
  * @param command the command for the pod's init containers; empty until the operator sets a command
  * @param completed whether the init container that erases volumes has succeeded
  * @param podCreated the creation time of the pod

@@ -21,8 +21,9 @@ public sealed interface PodAdmission {
   record Unknown(String reason) implements PodAdmission {}
 
   /**
-   * Interprets an error. The API server checks the name last, when it stores the pod (Kubernetes
-   * 1.34). {@code AlreadyExists} therefore means that the pod was admitted.
+   * Interprets an error. The API server checks whether the name is in use only after admission,
+   * when it stores the pod (Kubernetes 1.34). {@code AlreadyExists} therefore means that the pod
+   * was admitted.
    */
   static PodAdmission of(ApiRequest request, ApiAnswer answer) {
     return switch (RejectionRules.classify(request, answer)) {

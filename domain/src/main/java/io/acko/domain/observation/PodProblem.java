@@ -42,6 +42,8 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
   private static final Set<String> STARTING = Set.of("", "ContainerCreating", "PodInitializing");
   private static final Set<String> PULLING =
       Set.of("ErrImagePull", "ImagePullBackOff", "RegistryUnavailable");
+
+  /** The operator's containers whose output may be quoted in the text of a problem. */
   private static final Set<String> QUOTED =
       Set.of(
           ObjectNames.SERVER_CONTAINER,
@@ -51,6 +53,7 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
           ObjectNames.VOLUMES_CONTAINER,
           ObjectNames.WAIT_VOLUMES_CONTAINER,
           ObjectNames.SCRAPE_CONTAINER);
+
   private static final Pattern MOUNT = Pattern.compile("(?i)mount|subPath");
   private static final Pattern LOG_PREFIX =
       Pattern.compile("^.*?(?=(CRITICAL|WARNING|INFO|DEBUG|DETAIL) \\([\\w-]+\\): )");
@@ -157,6 +160,8 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
     if (known.isPresent()) {
       return new PodProblem(FailureReason.CONTAINER_CRASHED, known.get(), container, text);
     }
+    // The server counts as having rejected its configuration only if it has never started in this
+    // pod, and its CRITICAL error does not depend on the environment.
     boolean rejected =
         container.equals(ObjectNames.SERVER_CONTAINER)
             && message.startsWith(NEVER_STARTED)
@@ -199,7 +204,8 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
         return String.join("; ", lines.subList(warned ? i - 1 : i, i + 1));
       }
     }
-    // Without the start script, the end of the log is a stack trace and a memory dump.
+    // If the pod does not use the operator's start script, the message is the end of the log. After
+    // an abort, that is a stack trace and a memory dump, so the last line names no cause.
     if (lines.stream().anyMatch(line -> line.startsWith("WARNING (as): (signal.c"))) {
       return lines.stream()
           .filter(line -> line.contains("received, aborting"))

@@ -10,10 +10,13 @@ import java.util.Optional;
 public final class RecordedDefaults {
   private RecordedDefaults() {}
 
-  /** Returns the recorded defaults, or the latest defaults for a new cluster. */
+  /**
+   * Returns the recorded defaults, or the latest defaults for a new cluster. An existing cluster
+   * without recorded defaults gets version 0, which stands for the Go operator's defaults.
+   */
   public static ClusterDefaults of(ObservedCluster observed) {
     String name = DefaultClusterName.of(observed);
-    // PVCs count last, because they may be left over from a former cluster.
+    // PVCs are checked last, because they may be left over from a former cluster.
     Optional<Integer> recorded =
         version(observed, ObjectKind.STATEFUL_SET)
             .or(() -> version(observed, ObjectKind.CONFIG_MAP))

@@ -175,7 +175,8 @@ final class ServiceChecks {
           new ServiceFault(limit.reason(), pod, namespace, limit.figure(), limit.remedy(), now));
       return;
     }
-    // The usage has fallen since the server checked its limits.
+    // The server reports stop-writes, but no limit is reached now: the usage has fallen since the
+    // server checked its limits. Report the previous cause, if there is one.
     Stream.of(
             Reason.DATA_USED_PCT,
             Reason.DATA_AVAIL_PCT,
@@ -188,8 +189,9 @@ final class ServiceChecks {
   }
 
   /**
-   * Checks for a lack of free storage blocks. No statistic shows the room in the blocks that the
-   * server is currently filling, so only failed writes prove that these blocks are full too.
+   * Checks for a lack of free storage blocks. A server without a free block can still write to the
+   * blocks that it has begun to fill. No statistic shows the room in those blocks, so only failed
+   * writes prove that these blocks are full too.
    */
   private void freeBlocks(ObservedStorageUsage storage) {
     // One free block does not end the fault: when defragmentation frees a single block, clients
@@ -208,7 +210,9 @@ final class ServiceChecks {
       hold(Reason.OUT_OF_FREE_BLOCKS, none && (fails || noWriteSince), figure, remedy, HOLD);
     }
     if (faults.isEmpty()) {
-      // Migrations can use the last block for a moment, and they stall if no block becomes free.
+      // While a node joins or leaves, migrations can use the last free block for a moment. The
+      // fault is then reported only if the previous reading had no free block either, because
+      // migrations stall if no block becomes free.
       hold(
           Reason.LAST_BLOCKS_IN_USE,
           none && (!changesMembers || hadNoFreeBlock()),
@@ -355,7 +359,11 @@ final class ServiceChecks {
     hold(reason, seen, figure, reason.action(), HOLD);
   }
 
-  /** Reports a fault that is seen now, or was seen within the duration. */
+  /**
+   * Reports a fault that is {@code seen} now, or was last seen less than {@code duration} ago.
+   * After a restart of the operator, there is no earlier reading to compare with. A fault that the
+   * status lists then counts as seen now.
+   */
   private void hold(Reason reason, boolean seen, String figure, String remedy, Duration duration) {
     boolean inherited =
         last.isEmpty()
@@ -371,6 +379,10 @@ final class ServiceChecks {
     }
   }
 
+  /**
+   * Returns whether writes have failed since the last reading, for a cause that has no counter of
+   * its own.
+   */
   private boolean writesFail() {
     return rise(WRITE_ERRORS) > rise(EXPLAINED_WRITE_ERRORS);
   }
@@ -380,8 +392,8 @@ final class ServiceChecks {
   }
 
   /**
-   * Returns the increase since the last reading; 0 if there is no earlier reading. A restart resets
-   * a counter.
+   * Returns the increase since the last reading; 0 if there is no earlier reading. If the counter
+   * has fallen, the server has restarted, and the whole current value counts as the increase.
    */
   private long rise(ServiceStatistic counter) {
     long current = value(counter);

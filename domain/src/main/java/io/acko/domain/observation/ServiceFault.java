@@ -9,7 +9,9 @@ import java.time.Instant;
  *
  * @param namespace the Aerospike namespace, or {@link ObservedService#NODE} if the fault concerns
  *     the whole node
- * @param figure what was measured and the limit, as a clause
+ * @param figure the part of a message that gives the measured value and the limit, such as "85% of
+ *     the 15000 connections of proto-fd-max are in use"
+ * @param remedy what the user can do
  * @param lastSeen when the fault was last observed
  */
 public record ServiceFault(

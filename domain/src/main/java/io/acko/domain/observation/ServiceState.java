@@ -39,7 +39,10 @@ public record ServiceState(
     readings = ImmutableSortedMap.copyOf(readings);
   }
 
-  /** Returns the state that follows this one. */
+  /**
+   * Compares the new responses of the servers with the responses in this state, and returns the new
+   * state.
+   */
   ServiceState after(ObservedCluster observed, Instant now) {
     boolean steady = observed.pods().stream().allMatch(pod -> isStable(observed, pod));
     List<ServiceFault> found = new ArrayList<>();

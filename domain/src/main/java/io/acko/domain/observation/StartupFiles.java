@@ -58,11 +58,15 @@ public final class StartupFiles {
   /**
    * The {@code min-cluster-size} for each start of a server, also in a restarted container. It
    * replaces the value in {@code aerospike.conf}. A pod that is not among the {@link #MEMBERS} uses
-   * at least one more than {@link #REQUIRED_MEMBERS}, because its server counts itself.
+   * at least {@link #REQUIRED_MEMBERS} + 1, because its own server adds to the cluster size without
+   * being one of those members.
    */
   public static final String MIN_CLUSTER_SIZE = PersistedKey.MIN_CLUSTER_SIZE.key();
 
-  /** Present while a restart with refill is due, so that a new pod waits for its command. */
+  /**
+   * Present while a refill is due, which is a restart in which the pod returns with empty storage.
+   * A new pod then waits for the operator's command to empty or to keep its storage.
+   */
   public static final String REFILL_DUE = PersistedKey.REFILL_DUE.key();
 
   /**
@@ -73,7 +77,7 @@ public final class StartupFiles {
 
   /**
    * The value of the annotation {@code acko.io/migration-hold}, for a pod that does not have the
-   * annotation yet.
+   * annotation yet. It sets how long migrations are held (paused) when a pod leaves.
    */
   public static final String MIGRATION_HOLD = PersistedKey.MIGRATION_HOLD_ENTRY.key();
 

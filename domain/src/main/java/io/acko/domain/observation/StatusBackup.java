@@ -89,9 +89,10 @@ public final class StatusBackup {
   }
 
   /**
-   * Returns the copy of an operation that the status has lost. If the last valid spec does not have
-   * the operation, the status has not lost anything, and the copy is ignored. Otherwise every
-   * reconcile would restore and cancel the operation again while the circuit breaker is open.
+   * Returns the copy of an operation that the status has lost. If the status has a last valid spec
+   * without this operation, the status has not lost anything, and the copy is ignored. Without this
+   * check, every reconcile would restore and cancel the operation again while the circuit breaker
+   * is open.
    */
   private static Optional<OperationState> lostOperation(ObservedCluster observed) {
     Optional<JsonObject> lastValid = observed.resource().status().lastValidSpec();
@@ -165,7 +166,10 @@ public final class StatusBackup {
     }
   }
 
-  /** Returns the copy of the operation in the spec, preferring a finished one. */
+  /**
+   * Returns the state that the ConfigMaps record for the operation that the spec requests. If their
+   * copies differ, a copy in which the operation has finished is preferred.
+   */
   private static Optional<OperationState> operation(ObservedCluster observed) {
     return observed.resource().spec().operation().stream()
         .flatMap(

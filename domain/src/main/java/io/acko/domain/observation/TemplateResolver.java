@@ -44,8 +44,9 @@ public record TemplateResolver(
 
   /**
    * Returns whether the cluster has never run and is failing to start. A cluster that has lost its
-   * status also looks as if it had never run. So it is not enough that the servers are restarting
-   * or hibernated: there must be a failure, or no objects at all.
+   * status also looks as if it had never run. Its servers may be unready only because they are
+   * restarting or hibernated. This method therefore also requires that the status shows a failure,
+   * or that the cluster has no pods, StatefulSets and PVCs.
    */
   private static boolean cannotStart(ObservedCluster observed) {
     ClusterStatus status = observed.resource().status();
@@ -98,6 +99,10 @@ public record TemplateResolver(
     return spec.isTrue("paused");
   }
 
+  /**
+   * Returns the snapshot with its flag {@code synced} updated. The flag shows whether the template
+   * still has the same values.
+   */
   private static TemplateSnapshot compared(TemplateSnapshot own, ReadResult<JsonObject> live) {
     return switch (live) {
       case ReadResult.Found(JsonObject template) -> own.synced(values(template).equals(own.spec()));
@@ -106,7 +111,10 @@ public record TemplateResolver(
     };
   }
 
-  /** Keeps the snapshot if the values are equal, so that a repeated resync causes no write. */
+  /**
+   * Takes a new snapshot of the template. If the existing snapshot has the same values, it is kept,
+   * so that a repeated resync causes no write.
+   */
   private static TemplateSnapshot copy(
       String name, JsonObject template, Optional<TemplateSnapshot> own, Instant now) {
     return own.filter(copy -> copy.spec().equals(values(template)))

@@ -139,8 +139,8 @@ public record UnwatchedResourceQuery(
 
   /**
    * Returns whether the zones of the Kubernetes nodes must be read. The status remembers the zones,
-   * so they are read in only two cases: a server runs on a new Kubernetes node, or all pods share
-   * one Kubernetes node.
+   * so they are read in only two cases: a server runs on a Kubernetes node that the status does not
+   * list, or the status lists only one Kubernetes node although there are several pods.
    */
   private static boolean needsZones(ObservedCluster cluster) {
     Set<String> known =
@@ -156,8 +156,8 @@ public record UnwatchedResourceQuery(
   }
 
   /**
-   * Returns whether a Pending pod may have lost a local volume. Without deleteLocalStorageOnRestart
-   * the operator would not act on the result.
+   * Returns whether a Pending pod may have lost a local volume. The result is always false without
+   * {@code deleteLocalStorageOnRestart}, because the operator would then not act on a lost volume.
    */
   private static boolean mayHaveLostVolume(ClusterResource resource, ObservedPod pod) {
     return pod.awaitsNode() && !resource.spec().storage().classesDeletedOnRestart().isEmpty();

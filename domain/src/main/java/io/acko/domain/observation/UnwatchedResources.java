@@ -16,7 +16,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The resources without an informer that were read for one reconcile.
+ * The Kubernetes resources that were read directly for one reconcile, because no informer watches
+ * them. It answers an {@link UnwatchedResourceQuery}.
  *
  * @param objects the result of each lookup
  * @param schedulableNodes the names of the ready, schedulable Kubernetes nodes
@@ -27,7 +28,8 @@ import java.util.TreeSet;
  * @param nodeHealth the health of the requested Kubernetes nodes and of those in {@code
  *     volumeHosts}
  * @param volumeHosts for each PersistentVolume that only one Kubernetes node can access, that node
- * @param scheduling empty if it was not requested
+ * @param scheduling the data that predicts whether a pod could be scheduled; empty if it was not
+ *     requested
  * @param selectors for each requested kind, its objects in the Kubernetes namespace that have a
  *     selector, including the operator's own objects. The list of PDBs can be half a minute old
  */

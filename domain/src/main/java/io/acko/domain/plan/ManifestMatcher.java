@@ -123,6 +123,10 @@ final class ManifestMatcher {
         || observed.size() == desired.size();
   }
 
+  /**
+   * Finds the observed list item to compare with a desired item: by name if the desired item has a
+   * name, and otherwise by position.
+   */
   private static Optional<JsonValue> counterpart(
       List<JsonValue> observed, JsonValue item, int index) {
     Optional<String> name = name(item);
@@ -132,6 +136,10 @@ final class ManifestMatcher {
     return index < observed.size() ? Optional.of(observed.get(index)) : Optional.empty();
   }
 
+  /**
+   * Returns the value that identifies an item in its list, such as the path of a volume mount or
+   * the name of a container.
+   */
   private static Optional<String> name(JsonValue item) {
     JsonObject map = item.asMap();
     return map.text("mountPath")

@@ -25,7 +25,8 @@ import java.util.Optional;
  * @param stateAlways the state to persist whatever the outcome of the steps
  * @param stateOnSuccess the state to persist if every step succeeds
  * @param warnings the validation warnings for the spec
- * @param pdbClosing the result of a dry run of the closed PDB, which only the status uses
+ * @param pdbClosing whether the API server has accepted, in a dry run, a PDB that allows no pod
+ *     evictions. This result is only reported in the status
  */
 @Provisional(only = {"observed", "plan", "breaker", "warnings", "at"})
 public record ReconcileDecision(
@@ -101,8 +102,9 @@ public record ReconcileDecision(
 
   /**
    * Returns whether this reconcile cancels a restart with refill. The operator may already have
-   * deleted the pod without receiving a response. The replacement pod would then keep its storage,
-   * and deleted records would return.
+   * deleted the pod without receiving a response, while a stale cache still shows the pod. If the
+   * restart were cancelled then, the replacement pod would keep its storage, and deleted records
+   * would reappear.
    */
   private boolean cancelsRefill() {
     return observed.storedState().journal().active().stream()

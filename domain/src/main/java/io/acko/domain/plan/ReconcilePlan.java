@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * succeed.
  *
  * <p>Several methods take a list of outcomes. The list has one outcome for each step that has run,
- * in order.
+ * in order. A skipped step has no outcome.
  *
  * @param postponed the retries of writes that are still needed but are not part of this plan
  * @param unfinishedWork one entry for each policy that needs a later reconcile. The entry lists the
@@ -51,7 +51,10 @@ public record ReconcilePlan(
     return runnable(outcomes).stream().skip(outcomes.size()).findFirst().map(PlannedStep::step);
   }
 
-  /** Returns all steps, ordered so that each outcome has the index of its step. */
+  /**
+   * Returns all steps, with the skipped steps moved to the end. The first outcome then belongs to
+   * the first step, the second outcome to the second step, and so on.
+   */
   public List<WriteStep> inRunOrder(List<StepOutcome> outcomes) {
     List<PlannedStep> runnable = runnable(outcomes);
     return Stream.concat(runnable.stream(), planned.stream().filter(one -> !runnable.contains(one)))
@@ -83,7 +86,10 @@ public record ReconcilePlan(
         .allMatch(StepOutcome::succeeded);
   }
 
-  /** Returns whether a policy needs a later reconcile and depends on no unsuccessful step. */
+  /**
+   * Returns whether some work can continue even if a step has failed. This is the case if a policy
+   * needs a later reconcile, and all steps that this policy depends on have succeeded.
+   */
   public boolean hasIndependentWork(List<StepOutcome> outcomes) {
     List<WriteStep> done =
         attempts(outcomes).stream()

@@ -11,8 +11,8 @@ import java.util.Optional;
  * @param events the events to record before the status is written; best effort
  * @param status the status to write if it differs from the current one; empty if no status needs to
  *     be written
- * @param usedTokens the force annotations to remove after the status write, so that a crash does
- *     not lose the request
+ * @param usedTokens the force-reconcile annotations that this reconcile has handled. They are
+ *     removed only after the status write, so that a crash does not lose the user's request
  * @param retries the writes that are backing off, for the next plan
  */
 public record ReconcileResult(

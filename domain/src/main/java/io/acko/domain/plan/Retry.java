@@ -10,7 +10,7 @@ import java.util.List;
  * cluster's status, and for a backup.
  *
  * <p>The delay grows with each attempt, according to a {@link RetrySchedule}. It is kept only in
- * memory, and ends if the clock is set back.
+ * memory. If the clock is set back to a time before {@code since}, the wait ends.
  *
  * @param attempts the number of consecutive attempts
  * @param since when the last attempt ended

@@ -24,8 +24,8 @@ public enum RetrySchedule {
    */
   URGENT(0, Duration.ofSeconds(1), Duration.ofMinutes(1)),
   /**
-   * The status, which holds the breaker, could not be written. This delay never exceeds the
-   * breaker's maximum backoff.
+   * The status could not be written. The breaker cannot record this failure, because its own state
+   * is stored in the status. This delay never exceeds the breaker's maximum backoff.
    */
   STATUS(0, Duration.ofSeconds(1), Duration.ofMinutes(5)),
   /** A monitoring object could not be written, or the operator threw an exception. */

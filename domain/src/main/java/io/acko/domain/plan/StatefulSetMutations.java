@@ -16,9 +16,10 @@ import java.util.Optional;
  * webhook would repeat it after every write.
  *
  * <p>To find out who made the change, the operator applies the manifest once more, and records the
- * observed generation in an annotation. Reverting a manual change increments the generation. If the
- * generation still equals the annotation, a webhook has made the same change again, and the
- * operator stops writing.
+ * observed generation in an annotation. If this write reverts a manual change, the stored spec
+ * changes, and the API server increments the generation. If a webhook repeats its change instead,
+ * the stored spec stays the same. The generation then still equals the annotation, and the operator
+ * stops writing.
  */
 public final class StatefulSetMutations {
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * each write ({@link WriteRetry}), and also covers cases that the breaker does not count, such as
  * conflicts and failed status writes.
  *
- * @param input the input that the writes were planned for
+ * @param input the hash of the input, such as the spec, that the writes were planned for
  * @param status the backoff after a failed status write, which can delay the whole reconcile
  */
 public record WriteRetries(ReconcileInputHash input, List<WriteRetry> all, Retry status) {
@@ -72,8 +72,8 @@ public record WriteRetries(ReconcileInputHash input, List<WriteRetry> all, Retry
   }
 
   /**
-   * Records an attempt that was made outside the circuit breaker, so that its failure also gets a
-   * backoff.
+   * Records an attempt whose outcome is not reported to the circuit breaker. Only the backoff in
+   * this table then limits its retries.
    */
   public WriteRetries after(ReconcilePlan.Attempt attempt, Instant now) {
     return withWrites(
@@ -99,7 +99,10 @@ public record WriteRetries(ReconcileInputHash input, List<WriteRetry> all, Retry
             .filter(retry -> !(retry.last().outcome() instanceof StepOutcome.Conflict)));
   }
 
-  /** Returns why an object of the database cannot be written; empty if there is no such problem. */
+  /**
+   * Returns why an object other than a monitoring object cannot be written; empty if there is no
+   * such problem.
+   */
   public Optional<Problem> problem() {
     return firstProblem(all.stream().filter(retry -> !retry.isMonitoring()));
   }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Remembers the last attempt of one write, so that the operator does not repeat it in a tight loop.
- * It is kept in memory.
+ * One entry of {@link WriteRetries}. It remembers the last attempt of one write, so that the
+ * operator does not repeat it in a tight loop. It is kept in memory.
  *
  * <p>A write gets an entry when it fails or conflicts. A successful server-side apply also gets an
  * entry, because a webhook or another controller may undo the write. The entry is dropped when the
@@ -19,10 +19,10 @@ import java.util.stream.Stream;
  * @param last the last attempt
  * @param backoff the backoff of this write. Successful and unsuccessful attempts are counted
  *     separately
- * @param breakerBackoff present if the circuit breaker has counted the failure. A write that
- *     applies the spec then waits until this time instead of using {@code backoff}. This time is
- *     normally the end of the breaker's backoff. A write that fails while the breaker is already
- *     backing off gets a separate end time
+ * @param breakerBackoff the time of the next attempt; present only if the circuit breaker has
+ *     counted the failure. A write that applies the spec then waits until this time instead of
+ *     using {@code backoff}. This time is normally the end of the breaker's backoff. A write that
+ *     fails while the breaker is already backing off gets a separate end time
  */
 public record WriteRetry(
     ReconcilePlan.Attempt last, Retry backoff, Optional<Instant> breakerBackoff) {
@@ -59,7 +59,10 @@ public record WriteRetry(
             Optional.empty()));
   }
 
-  /** Returns the entry of a failure that the breaker has counted. */
+  /**
+   * Returns a copy for a failure that the breaker has counted. {@code end} becomes its {@link
+   * #breakerBackoff}.
+   */
   public WriteRetry countedUntil(Instant end) {
     return new WriteRetry(last, backoff, Optional.of(end));
   }
@@ -76,8 +79,16 @@ public record WriteRetry(
   }
 
   /**
-   * Returns whether the step is a retry of this write. A failure is likely to recur for the same
-   * object, whereas a conflict ends as soon as the step is planned from a newer observation.
+   * Returns whether the step is a retry of this write. The rule depends on the last attempt:
+   *
+   * <ul>
+   *   <li>After a successful server-side apply, the step must apply the same manifest again, with
+   *       the same {@code expected} value.
+   *   <li>After a failure, every step of the same type on the same object is a retry, because it is
+   *       likely to fail too.
+   *   <li>After a conflict, only an identical step is a retry. A step that was planned from a newer
+   *       observation need not wait.
+   * </ul>
    */
   public boolean appliesTo(WriteStep step) {
     WriteStep before = last.planned().step();
@@ -95,13 +106,15 @@ public record WriteRetry(
   }
 
   /**
-   * Returns whether the write must wait. A clock that was set back ends the wait.
+   * Returns whether the write must wait. The wait ends early if the clock is set back to a time
+   * before the last attempt.
    *
    * @param role the role that the write has now. A missing Service, for example, is protective only
    *     while a pod needs it to start.
    */
   public boolean isWaiting(PlannedStep.Role role, Instant now) {
-    // A failed protective write is repeated in every reconcile. Its backoff only sets a timer.
+    // A failed protective write is repeated in every reconcile. Its backoff only schedules the next
+    // reconcile, and does not delay the write.
     return !(role == PlannedStep.Role.PROTECTIVE && hasFailed())
         && !now.isBefore(backoff.since())
         && now.isBefore(breakerBackoff.orElse(backoff.until()));
