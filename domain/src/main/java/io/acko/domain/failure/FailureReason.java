@@ -56,6 +56,7 @@ public enum FailureReason implements ApiEnum {
   NAMESPACE_NOT_EMPTY("NamespaceNotEmpty", FailureKind.PERMANENT),
   NAMESPACE_TOO_SMALL("NamespaceTooSmall", FailureKind.TRANSIENT),
   CLUSTER_DELETED("ClusterDeleted", FailureKind.PERMANENT),
+  /** A backup or restore resource was copied or has lost its status, so it may have run before. */
   ALREADY_ACCEPTED("AlreadyAccepted", FailureKind.PERMANENT),
   STORE_CREDENTIALS_MISSING("StoreCredentialsMissing", FailureKind.TRANSIENT),
   STORE_UNAVAILABLE("StoreUnavailable", FailureKind.TRANSIENT),

@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
  * </ol>
  *
  * <p>The author of a webhook or an admission policy chooses the code, the causes and the end of the
- * message, but not its start. For that reason, the start of the message is examined first, and no
- * rule searches the rest of the message.
+ * message, but not its start. Such a rejection could therefore look like any other error. For that
+ * reason, the start of the message is examined first, and no rule searches the rest of the message.
  */
 public final class RejectionRules {
   private static final int MAX_MESSAGE_LENGTH = 1024;

@@ -31,10 +31,18 @@ record SentFields(JsonObject body) {
               + STRING
               + "|[^\":]|:(?! ))*+)");
 
-  /** The strings, numbers and flags of a value, without the field names of an object. */
+  /**
+   * Matches a string, number or boolean in a quoted value. Group 1 is the content of a string.
+   * Group 2 is a colon after that string, which shows that the string is a field name and not a
+   * value.
+   */
   private static final Pattern SCALAR =
       Pattern.compile(STRING + "(:)?|-?\\b\\d+\\b|\\btrue\\b|\\bfalse\\b");
 
+  /**
+   * Matches the end of a message such as {@code ... cpu limit of 500m}. Group 1 is the resource,
+   * and group 2 is its limit.
+   */
   private static final Pattern COMPARED_LIMIT = Pattern.compile(" (\\S+) limit of (\\S+)$");
 
   /**

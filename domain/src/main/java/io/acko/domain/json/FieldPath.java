@@ -10,8 +10,10 @@ import java.util.regex.Pattern;
  * The path of a field in a JSON document, such as {@code racks[1].id} or {@code labels["a.b/c"]}.
  */
 public record FieldPath(List<Step> steps) {
+  /** Matches one step: a quoted key (group 1), a list index (group 2) or a plain key (group 3). */
   private static final Pattern STEP =
       Pattern.compile("\\[\"([^\"]*)\"]|\\[(\\d{1,9})]|([^.\\[\\]]+)");
+
   private static final List<String> IDENTITIES = List.of("name", "id", "containerName");
 
   /** One step of a path. */
@@ -81,8 +83,9 @@ public record FieldPath(List<Step> steps) {
   }
 
   /**
-   * Returns this path with each list index replaced by the item's name or id. An item that has
-   * neither keeps its index.
+   * Returns a form of this path that stays the same when a list is reordered. Each list index is
+   * replaced by the item's {@code name}, {@code id} or {@code containerName}: {@code racks[1]} may
+   * become {@code /racks/id=7}. An item that has none of these fields keeps its index.
    */
   public String identity(JsonValue document) {
     List<JsonValue> valuesAlong = valuesAlong(document);

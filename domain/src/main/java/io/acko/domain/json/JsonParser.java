@@ -11,7 +11,13 @@ public final class JsonParser {
   private static final int MAX_DEPTH = 100;
   private static final String WHITESPACE = " \t\r\n";
   private static final String DELIMITERS = ",]}" + WHITESPACE;
+
+  /**
+   * The characters that may follow a backslash. Each stands for the character at the same index in
+   * {@link #ESCAPED}.
+   */
   private static final String ESCAPES = "\"\\/nrtbf";
+
   private static final String ESCAPED = "\"\\/\n\r\t\b\f";
 
   private JsonParser() {}

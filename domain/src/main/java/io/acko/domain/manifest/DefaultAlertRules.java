@@ -14,8 +14,8 @@ import java.util.stream.Stream;
  * alerts that use the exporter's metrics also fire while the operator is stopped.
  *
  * <p>The exporter (1.x) names its metrics {@code aerospike_<context>_<statistic>}, and each
- * statistic used here exists in server 8.1. The Go operator's usage alerts rely on statistics that
- * {@code data_used_pct} replaced in 7.0.
+ * statistic used here exists in server 8.1. The usage alerts differ from those of the Go operator,
+ * which rely on statistics that server 7.0 replaced with {@code data_used_pct}.
  */
 final class DefaultAlertRules {
 

@@ -13,9 +13,10 @@ import java.util.Set;
 /**
  * Builds the default security contexts of a pod and of the operator's containers (ADR 0089).
  *
- * <p>The server and exporter images run as root unless a user is set. Root keeps the file
- * capabilities, because the server's directories in the image belong to another user. Other users
- * get no capabilities. The user is set per container, so that it does not apply to sidecars.
+ * <p>The server and exporter images run as root unless a user is set. A container that runs as root
+ * keeps a few Linux capabilities. It needs access to other users' files, because the server's
+ * directories in the image belong to another user. Other users get no capabilities. {@code
+ * runAsUser} is set per container, so that it does not apply to sidecars.
  *
  * @param openShift whether the pod runs on OpenShift, which assigns the user and group IDs and
  *     rejects other IDs
@@ -75,7 +76,8 @@ public record DefaultSecurityContext(PodProfile profile, boolean openShift) {
   /**
    * Returns the security context of a container.
    *
-   * @param own the user's context for the container; its fields take precedence
+   * @param own the security context that the spec sets for this container; its fields take
+   *     precedence
    */
   JsonObject ofContainer(PodSettings pod, JsonObject own) {
     JsonObject podContext = pod.securityContext();

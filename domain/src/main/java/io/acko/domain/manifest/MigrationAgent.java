@@ -23,7 +23,8 @@ import java.util.Map;
  *       script describes its states and the protocol.
  *   <li>{@code leave} is the {@code preStop} hook. If holds are enabled for the pod, it runs {@code
  *       hold} for each other Aerospike node. Otherwise it ends at once.
- *   <li>{@code hold HOST N} and {@code slow-down HOST} send a request to another Aerospike node.
+ *   <li>{@code hold HOST N} and {@code slow-down HOST} send a request to another Aerospike node: to
+ *       hold migrations until the cluster has N nodes again, or to return to the normal speed.
  * </ul>
  */
 public final class MigrationAgent {
@@ -37,7 +38,8 @@ public final class MigrationAgent {
   public static final Duration HOOK_TIMEOUT = Duration.ofSeconds(5);
 
   /**
-   * The hook repeats a refused request after this time, which is longer than a step of the agent.
+   * If another node refuses a hold, the hook repeats its request after this time. The time is
+   * longer than the one second between two checks of that node's agent.
    */
   public static final Duration HOOK_RETRY = Duration.ofMillis(1_200);
 
@@ -45,8 +47,9 @@ public final class MigrationAgent {
   public static final Duration DEPARTURE_TIMEOUT = Duration.ofMinutes(2);
 
   /**
-   * How long a pod keeps a hold after another pod has left, even though its own time limit for
-   * holds is 0. The hold does not end at once, because the pod may have read an outdated limit.
+   * A pod can be asked for a hold although its own time limit for holds is 0, which forbids them.
+   * The pod then ends the hold this long after the other pod has left. It does not end the hold at
+   * once, because it may have read an outdated limit.
    */
   public static final Duration UNCONFIRMED_HOLD = Duration.ofSeconds(30);
 

@@ -88,8 +88,8 @@ final class Invariants {
   }
 
   /**
-   * Every node has reported the facts that the decision needs. {@code DisruptionCheckResult} adds a
-   * second reading.
+   * Every node has reported the facts that the decision needs. {@code DisruptionCheckResult} runs
+   * the checks a second time after a delay.
    */
   private void evidence() {
     if (isByOperator()) {
@@ -175,7 +175,10 @@ final class Invariants {
     }
   }
 
-  /** The remaining nodes have room and keep serving, and no pod is stopped in vain. */
+  /**
+   * The remaining nodes have room and keep serving, and no pod is restarted if that would change
+   * nothing.
+   */
   private void serviceRemains() {
     if (effect.takesCopyAway() && isByOperator()) {
       require(NO_STOP_WRITES);
@@ -204,8 +207,9 @@ final class Invariants {
   }
 
   /**
-   * Returns false for a pod eviction, which needs no checks of the spec. {@code PdbEvictionState}
-   * keeps evictions from overlapping with the operator's own disruptions.
+   * Returns whether the operator itself stops the pods. That is false for a pod eviction, which
+   * needs no checks of the spec. {@code PdbEvictionState} keeps evictions from overlapping with the
+   * operator's own disruptions.
    */
   private boolean isByOperator() {
     return effect.returns() != Returns.WITH_VOLUMES;

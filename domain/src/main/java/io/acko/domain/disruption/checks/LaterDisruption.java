@@ -20,6 +20,7 @@ import java.util.Set;
  * action of the user are run, because the other failures end by themselves.
  */
 public final class LaterDisruption {
+  /** The checks whose failure lasts until the user acts. */
   private static final Set<SafetyCheck> LASTING =
       Set.of(
           SafetyCheck.UNREADY_POD_IGNORABLE,

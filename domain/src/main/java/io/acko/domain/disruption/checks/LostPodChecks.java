@@ -39,10 +39,12 @@ public final class LostPodChecks {
   }
 
   /**
-   * Returns when the pod may be replaced; empty if the start of the outage is unknown. Several
-   * timestamps can indicate that start, and the latest is used. The wait is thus not shortened by a
-   * wrong clock on the unreachable Kubernetes node, or by an earlier failure of the server. The
-   * time at which a Node was deleted is not known.
+   * Returns when the pod may be replaced; empty if the start of the outage is unknown. The wait
+   * begins at the latest of three times: when the Kubernetes node failed, when the server left the
+   * cluster, and when the pod was created. The creation of an unscheduled pod counts only if it is
+   * unknown when the server left. The wait is thus not shortened by a wrong clock on the
+   * unreachable Kubernetes node, or by an earlier failure of the server. For a deleted Node, the
+   * first of these times is not known.
    */
   public static Optional<Instant> dueAt(
       ObservedCluster observed, PersistedOperatorState state, NodeOutage outage) {

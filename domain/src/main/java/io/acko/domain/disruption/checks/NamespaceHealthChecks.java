@@ -123,7 +123,8 @@ final class NamespaceHealthChecks {
 
   /**
    * Checks that every record keeps a replica. A pod with the only replica may be stopped if the pod
-   * returns with its data, because that causes downtime but no loss.
+   * returns with its data, because its stored records are then only unavailable. Updates can still
+   * be lost during that time, so {@link #checkUpdatesKept} must pass too.
    */
   static List<String> checkReplicaAvailable(SafetyContext context) {
     List<String> failures =
@@ -187,6 +188,11 @@ final class NamespaceHealthChecks {
     return context.dataLossOverride().failures(risks);
   }
 
+  /**
+   * Checks before a repair that the target and the nodes that were lost earlier do not hold the
+   * last replicas of any record. Unlike {@link #checkReplicaAvailable}, it uses the configured
+   * replication factor and not the effective one.
+   */
   static List<String> checkNodeLosses(SafetyContext context) {
     Set<String> names = NamespaceFacts.names(context);
     if (!names.isEmpty() && NamespacePresence.targetMayHaveOtherNamespaces(context)) {
@@ -195,6 +201,10 @@ final class NamespaceHealthChecks {
     return tooFew(context, names, ObservedNamespace::configuredReplicationFactor);
   }
 
+  /**
+   * Reports the namespaces that may lose records without the user's consent, because too few
+   * replicas remain or because the spec removes the namespace.
+   */
   private static List<String> tooFew(
       SafetyContext context,
       Set<String> names,
@@ -202,7 +212,8 @@ final class NamespaceHealthChecks {
     SortedMap<String, String> risks = new TreeMap<>();
     for (String name : names) {
       // An evicted pod starts from the ConfigMap. A namespace that the spec removes stays in that
-      // ConfigMap until the user accepts its loss.
+      // ConfigMap until the user accepts its loss. For a pod eviction (WITH_VOLUMES), such a
+      // namespace is therefore checked like any other.
       Optional<String> risk =
           NamespacePresence.isInSpec(context, name)
                   || context.effect().returns() == Effect.Returns.WITH_VOLUMES

@@ -51,7 +51,8 @@ public final class NodeLossChecks {
    */
   static Optional<String> tooManyLost(SafetyContext context, String namespace) {
     DisruptionState history = context.operatorState().disruption();
-    // During a resume, the status lists no lost nodes.
+    // The status lists no lost nodes during a resume from hibernation, so the pods that are missing
+    // or were recreated are added here.
     Set<String> lost = new TreeSet<>(history.withLostNodes(replaced(context)).lostNodes().keySet());
     lost.addAll(context.targets());
     Optional<Integer> replicas =
@@ -112,6 +113,11 @@ public final class NodeLossChecks {
     return context.operatorState().disruption().lostNodes().containsKey(name);
   }
 
+  /**
+   * Fails if a pod has left, but the nodes still report the cluster key from before. The key
+   * changes whenever a node joins or leaves, so these nodes have not noticed the departure yet, and
+   * their responses are outdated.
+   */
   static List<String> keyChanged(SafetyContext context) {
     Optional<String> key = MembershipChecks.key(context);
     List<String> failures = new ArrayList<>();
@@ -172,6 +178,7 @@ public final class NodeLossChecks {
     return losses(context, (name, uid) -> isNodeLost(context, name, uid));
   }
 
+  /** Returns the nodes of the last stable snapshot whose pod is missing or has a new UID. */
   private static Map<String, LostNode> replaced(SafetyContext context) {
     return losses(context, (name, uid) -> !isSame(context, name, uid));
   }

@@ -66,9 +66,9 @@ public final class PlannedRefills {
   }
 
   /**
-   * Returns whether a pod awaits its refill or a restart with refill. The answer is the same for a
-   * whole rolling restart, so that the ConfigMaps are prepared for refills before the first pod is
-   * deleted.
+   * Returns whether any pod still needs a restart with refill, or has been deleted for a refill and
+   * may still empty its storage. The result stays true throughout a rolling restart, so that the
+   * ConfigMaps are prepared for refills before the first pod is deleted.
    */
   public static boolean isDue(ObservedCluster observed, PersistedOperatorState state) {
     ClusterResource resource = observed.resource();
@@ -89,7 +89,8 @@ public final class PlannedRefills {
 
   /**
    * Returns the plan for a restart that has passed the safety checks. Those checks also pass if the
-   * user accepts downtime or data loss, so the replicas are counted again.
+   * user accepts downtime or data loss, so this method checks again that each namespace to empty
+   * has a second replica. Empty if no refill is requested.
    */
   public static Optional<RefillPlan> plan(SafetyContext context) {
     List<String> stored = RefillRequest.namespaces(context);

@@ -249,7 +249,8 @@ final class PodChecks {
   /**
    * Pauses a rolling restart or the replacement of a rack while an up-to-date pod is not Ready, for
    * example because its sidecar fails. Outdated pods do not count, because the restart may fix
-   * them. Unready pods that need a restart for another reason do not block each other.
+   * them. If no target is Ready, up-to-date pods that need a restart for another reason do not
+   * count either. Otherwise two such pods would wait for each other.
    */
   static List<String> checkUpdatedPodsReady(SafetyContext context) {
     boolean stopsUnreadyPod = context.targetPods().noneMatch(ObservedPod::ready);
@@ -264,7 +265,8 @@ final class PodChecks {
             .flatMap(name -> context.pod(name).stream())
             .filter(pod -> !(stopsUnreadyPod && needsRestartAnyway(context, pod)))
             .toList();
-    // maxIgnorablePods must not hide the only evidence that the new revision cannot start.
+    // If no up-to-date pod is Ready, the new revision may be unable to start. A pod with a failed
+    // container then blocks the change, even if maxIgnorablePods excludes that pod.
     boolean isUnproven = updated.stream().noneMatch(ObservedPod::ready);
     return updated.stream()
         .filter(pod -> !pod.ready())

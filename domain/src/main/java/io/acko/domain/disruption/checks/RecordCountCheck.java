@@ -27,8 +27,9 @@ import java.util.SortedMap;
  */
 public final class RecordCountCheck {
   /**
-   * The fraction of the records that may be missing without a report, because counts are inexact.
-   * Losing two nodes loses at least 3.6% of the records.
+   * The fraction of the records that may be missing without a report, because counts are inexact. A
+   * real loss is larger: with two replicas, losing two of eight nodes loses about 3.6% of the
+   * records.
    */
   private static final double TOLERATED_FRACTION = 0.01;
 
@@ -80,10 +81,11 @@ public final class RecordCountCheck {
   }
 
   /**
-   * Returns whether anything besides the record count points to a loss. One sign is an ignored pod,
-   * which may have shared all replicas of a record with the removed pod. The second sign is a loss
-   * in the status, unless that loss happened before the records were counted. The third sign is
-   * that a node may have created empty partitions.
+   * Returns whether anything besides the record count points to a loss. One sign is a pod that the
+   * checks ignore, because it may have shared all replicas of a record with the removed pod. The
+   * second sign is a loss in the status, unless that loss happened before the records were counted.
+   * The third sign is that a node reports partitions that had no replica at the last rebalance, or
+   * does not report their number.
    */
   private static boolean mayHaveLostAllReplicas(
       SafetyContext context, String name, Instant countedAt) {

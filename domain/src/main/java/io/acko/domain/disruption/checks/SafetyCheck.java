@@ -34,14 +34,16 @@ public enum SafetyCheck {
   NO_OTHER_DISRUPTION(Reason.DISRUPTION_IN_PROGRESS, TimingChecks::checkNoOtherDisruption),
   /** The StatefulSet controller has observed the current pod template and replica count. */
   STATEFULSETS_OBSERVED(Reason.STATEFUL_SET_NOT_OBSERVED, PodChecks::checkStatefulSetsObserved),
-  /** The pod has not already been restarted for the current revision without effect. */
+  /**
+   * The pod is not in a loop of restarts that leave it outdated: see {@link IneffectiveRestarts}.
+   */
   RESTART_EFFECTIVE(Reason.RESTART_INEFFECTIVE, IneffectiveRestarts::check),
   /** The pod to restart is a member of the cluster. */
   TARGET_READY(Reason.TARGET_POD_NOT_READY, PodChecks::checkTargetReady),
   /**
    * An up-to-date pod is not replaced just because it is unready, since its replacement would be
-   * identical. Exceptions are orphans, restarts that the user requests, and pods that must move to
-   * a different Kubernetes node.
+   * identical. Exceptions are orphans (Aerospike nodes that could not join the cluster), restarts
+   * that the user requests, and pods that must move to a different Kubernetes node.
    */
   TARGET_OUTDATED(Reason.POD_UP_TO_DATE, PodChecks::checkTargetOutdated),
   /**
@@ -68,8 +70,8 @@ public enum SafetyCheck {
   /** Pods that were scaled down no longer exist, and no finalizer keeps a force-deleted target. */
   REMOVED_PODS_GONE(Reason.POD_TERMINATING, PodChecks::checkRemovedPodsGone),
   /**
-   * If desired pods are ignored, at least two nodes remain, because a single node always looks
-   * stable.
+   * If the checks ignore pods that the spec requires, as with {@code maxIgnorablePods}, at least
+   * two Aerospike nodes remain to be checked. A single node always looks stable.
    */
   MIN_TWO_NODES(Reason.TOO_FEW_SERVERS, PodChecks::checkMinTwoNodes),
   /** Every Aerospike node responds. */
@@ -156,8 +158,9 @@ public enum SafetyCheck {
   RECORDS_COUNTED(Reason.RECORD_COUNT_UNKNOWN, NamespaceHealthChecks::checkRecordCountsKnown),
   /**
    * No backup or restore is running, unless it has passed its deadline. This check is last, so its
-   * reason is reported only if nothing else blocks. That matters because the reported reason delays
-   * new backups.
+   * reason is reported only if nothing else blocks. While the status reports that reason, new
+   * backups wait so that the disruption can go first. They should not wait for a disruption that
+   * cannot start anyway.
    */
   NO_BACKUP_RUNNING(Reason.BACKUP_IN_PROGRESS, BackupChecks::checkNoneRunning);
 

@@ -53,7 +53,10 @@ public final class CapacityFacts {
             : cluster;
   }
 
-  /** Measures the members. Record evictions that the user accepts are left out. */
+  /**
+   * Measures the present capacity of the members. The forecasts ignore record evictions in the
+   * namespaces in which the user accepts data loss.
+   */
   public static Reading<CapacityFacts> of(SafetyContext context) {
     DataLossOverride consent = context.dataLossOverride();
     return ClusterCapacity.of(context.observed(), context.members(), context.now())
@@ -138,8 +141,8 @@ public final class CapacityFacts {
   /**
    * Returns whether these pods may start with empty storage, to be refilled by the other nodes. The
    * number of other nodes must be at least the replication factor. They must also have room for all
-   * replicas, unless a {@link MigrationHold} applies. During a hold, some records have only one
-   * running copy with or without a refill.
+   * replicas, unless a {@link MigrationHold} applies. During a hold, the other nodes copy nothing,
+   * so some records have only one running copy whether or not the pod is refilled.
    */
   public boolean allowsRefill(List<String> pods, String namespace) {
     long staying =
@@ -198,8 +201,8 @@ public final class CapacityFacts {
   /**
    * Returns the forecast for the replication factors of the spec. New factors take effect before
    * the rest of the spec. The replicas must therefore fit on the nodes that serve now, and also on
-   * the nodes that remain after a scale-down. Once one node has a new factor, the others must get
-   * it too, or migrations stall.
+   * the nodes that remain after a scale-down. The change cannot stop halfway: once one node has a
+   * new factor, the others must get it too, or migrations stall.
    */
   public Assessment ofReplicas() {
     Assessment present = forEdits().withReplicas(desiredFactors());
@@ -246,6 +249,10 @@ public final class CapacityFacts {
     return cluster.whileAway(copiedMembers()).completed();
   }
 
+  /**
+   * Returns the members whose records the other nodes are assumed to copy, because they have left
+   * or do not serve. Empty if that applies to all members.
+   */
   private List<String> copiedMembers() {
     Set<String> left = context.operatorState().disruption().lostNodes().keySet();
     List<String> away =

@@ -40,8 +40,9 @@ public record DataLossOverride(
   public static DataLossOverride of(ClusterResource resource) {
     JsonObject spec = resource.spec().document();
     String id = changeId(resource.generation(), spec);
-    // During a repair or a revert, the spec equals the applied spec. The ID then includes the time
-    // of the last readiness change, so that the consent expires when the cluster is Ready.
+    // During a repair or a revert, the spec equals the applied spec, and a later repair would get
+    // the same ID. The ID therefore includes the time of the last readiness change, so that the
+    // consent expires when the cluster is Ready.
     if (resource.status().appliedSpec().equals(Optional.of(spec))) {
       id =
           JsonDigest.of(

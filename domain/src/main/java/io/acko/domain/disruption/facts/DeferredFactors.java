@@ -20,8 +20,8 @@ import java.util.TreeMap;
  * Postpones lowering a replication factor to 1 (ADR 0024).
  *
  * <p>One edit can lower the factor to 1 and also restart or remove pods. The operator then keeps
- * the present factor until those pods are done, because stopping a pod loses nothing while there is
- * a second replica.
+ * the present factor until those pods have been restarted or removed, because stopping a pod loses
+ * nothing while there is a second replica.
  */
 public final class DeferredFactors {
   private DeferredFactors() {}

@@ -119,6 +119,7 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean sk
     return skipsMigrations && stops == Stops.MEMBER;
   }
 
+  /** Returns what the cluster loses when this broken pod is deleted and created again. */
   private static Stops replaced(String pod, SafetyContext cluster) {
     SafetyContext others =
         cluster.with(new Effect(List.of(pod), Stops.UNREADY_POD, Returns.AS_SPECIFIED));
@@ -137,6 +138,7 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean sk
     return unused || harmless ? Stops.NOTHING : Stops.UNREADY_POD;
   }
 
+  /** Returns what the cluster loses when a scale-down removes this pod. */
   private static Stops removed(String pod, SafetyContext cluster) {
     if (cluster.facts(pod).data() == PodFacts.Data.NONE) {
       return Stops.NOTHING;
@@ -157,8 +159,8 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean sk
   }
 
   /**
-   * Returns whether the cluster loses a copy that it still counts on: a working member stops while
-   * the others run, or a pod that may have data is removed permanently.
+   * Returns whether the cluster loses a copy of records that it may still need: a working member
+   * stops while the others run, or a pod that may have data is removed permanently.
    */
   public boolean takesCopyAway() {
     return returns == Returns.NEVER

@@ -53,8 +53,8 @@ public record FormedCluster(String key, SortedMap<String, AerospikeNodeInfo> nod
 
   /**
    * Returns whether the node has no migrations left. The node's migration counter reads 0 for some
-   * milliseconds after a cluster change (server 8.1.2). The counters of its namespaces come from a
-   * later request, and serve as the second reading.
+   * milliseconds after a cluster change (server 8.1.2). The counters of its namespaces, which come
+   * from a later request, must therefore be 0 too.
    */
   private static boolean isIdle(AerospikeNodeInfo node) {
     return node.membership().integrity().is(true)

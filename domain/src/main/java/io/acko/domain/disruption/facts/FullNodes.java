@@ -42,7 +42,8 @@ public final class FullNodes {
     /**
      * Returns whether the namespace is full or has reached a memory limit. Memory is checked
      * separately: the server updates {@code stop_writes} every 10 s, so the flag may not yet show
-     * what the last migrations added to memory. The forecast covers the storage limits.
+     * what the last migrations added to memory. The storage limits need no such check here, because
+     * the capacity forecast checks them.
      */
     boolean isFull() {
       return namespace.isFull()
@@ -112,7 +113,11 @@ public final class FullNodes {
     return addsRoom(context, nodes(context), Node::limits);
   }
 
-  /** Returns whether a restart with the spec gives a node more room than it has in this layout. */
+  /**
+   * Returns whether a restart with the spec gives a node more room than it has in the layout. The
+   * layout supplies the limits to compare with, such as those predicted after the earlier steps of
+   * a change.
+   */
   public static boolean addsRoom(SafetyContext context, Layout layout) {
     return layout.replicas().keySet().stream().anyMatch(name -> addsRoom(context, layout, name));
   }
@@ -172,6 +177,11 @@ public final class FullNodes {
         .isPresent();
   }
 
+  /**
+   * Returns whether the spec may give the node more system memory. A higher memory limit counts if
+   * the namespace is not full. If the node lacks memory, any change of the {@link #MEMORY_FIELDS}
+   * counts.
+   */
   private static boolean addsMemory(SafetyContext context, Node node) {
     JsonObject desired = context.spec().document();
     JsonObject applied = context.observed().status().appliedSpec().orElse(desired);

@@ -31,7 +31,11 @@ public final class LostPodVolumes {
         .toList();
   }
 
-  /** Returns one message for each kind of volume that forbids the replacement. */
+  /**
+   * Returns a message if volumes prevent the replacement of the pod; otherwise an empty list.
+   * Either a PVC that the operator may not delete ties the pod to the lost node, or the old server
+   * may still write to a volume of the new pod.
+   */
   public static List<String> obstacles(ObservedCluster observed, NodeOutage outage) {
     String pod = outage.pod().name();
     List<String> replaced =

@@ -27,8 +27,9 @@ import java.util.Optional;
  */
 public final class MigrationHold {
   /**
-   * Holds are enabled when the copy would not fit with 2% more data. The pods thus have the
-   * annotation before growing data makes the PDB block evictions.
+   * Holds are enabled when the copy would not fit with 2% more data. If the copy does not fit and
+   * holds are not enabled, the PDB blocks pod evictions. The margin gives the pods the annotation
+   * before the data has grown that far.
    */
   private static final double GROWTH_TO_BEGIN = 1.02;
 
@@ -117,6 +118,10 @@ public final class MigrationHold {
         .toList();
   }
 
+  /**
+   * Returns whether an active hold can end: no pod is absent, the operator is waiting for the copy
+   * of the absent pods' records, or that copy now fits.
+   */
   private static boolean mayEnd(SafetyContext context) {
     Optional<AbsentMembers> absence = AbsentMembers.of(context);
     if (absence.isEmpty()) {
@@ -135,9 +140,9 @@ public final class MigrationHold {
   }
 
   /**
-   * Returns whether migrations are held although no pod is absent. A delayed request for a hold can
-   * name the cluster size from before a scale-down. That size is never reached again, so the
-   * operator has to end the hold.
+   * Returns whether migrations are held although no pod is absent. A hold waits for the cluster
+   * size that its request names, and a delayed request can name the cluster size from before a
+   * scale-down. That size is never reached again, so the operator has to end the hold.
    */
   private static boolean holdsForNoPod(SafetyContext context) {
     int pods = context.topology().pods().size();

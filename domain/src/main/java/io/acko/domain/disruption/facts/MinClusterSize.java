@@ -25,8 +25,9 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>A cluster that hibernates or resumes requires all its members.
  *   <li>A value in the spec is used, once the cluster has that many members.
- *   <li>A cluster with {@link RequiredMembers} requires their count. The server also counts nodes
- *       that lack the records, so the value is one higher for each such node.
+ *   <li>A cluster with {@link RequiredMembers} requires their count. Aerospike also counts nodes
+ *       that lack the records, such as a new, empty pod. The value is one higher for each such
+ *       node, so that the node cannot take the place of a required member.
  *   <li>Otherwise it is 1, which is the server's default.
  * </ol>
  *
@@ -155,9 +156,9 @@ public record MinClusterSize(int size, Optional<RequiredMembers> required) {
   }
 
   /**
-   * Returns the minimum for one server. Nodes that are cut off must not get the lower value of a
-   * cluster that has recovered without them. They would form a second cluster, and serve their
-   * outdated records.
+   * Returns the minimum for one server. When some nodes are cut off and the cluster recovers
+   * without them, its minimum becomes lower. The nodes that are cut off must not get that lower
+   * value. They would form a second cluster, and serve their outdated records.
    */
   private int valueFor(ObservedCluster observed, String pod, int running) {
     if (required.isEmpty() || isWithRequiredMember(observed, required.get(), pod)) {

@@ -23,7 +23,7 @@ public final class NamespaceFacts {
     return names;
   }
 
-  /** Returns a figure of a namespace from each member that reports it. */
+  /** Returns one statistic or setting of a namespace from each member that reports it. */
   public static <T> Stream<T> values(
       SafetyContext context, String name, Function<ObservedNamespace, Reading<T>> field) {
     return context.nodes().stream()

@@ -26,7 +26,10 @@ public final class OrderedPodCreation {
     return observed.resource().spec().pod().podManagementPolicy() == ManagementPolicy.ORDERED_READY;
   }
 
-  /** Returns whether an empty pod keeps a new cluster from getting its remaining pods. */
+  /**
+   * Returns whether a new cluster gets its remaining pods only after this pod has restarted, and
+   * this pod reports no records.
+   */
   public static boolean blocksNewCluster(
       ObservedCluster observed, PersistedOperatorState state, ObservedPod pod) {
     return state.disruption().lastStable().isEmpty()

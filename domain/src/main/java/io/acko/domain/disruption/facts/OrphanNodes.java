@@ -9,9 +9,9 @@ import io.acko.domain.spec.ClusterSpec;
  * Detects orphans: Aerospike nodes that could not join the cluster, because they started while the
  * nodes had different replication factors.
  *
- * <p>An orphan reports that it is a member, but belongs to no cluster. Migrations stay stalled
- * until a member leaves, even after the factors are equal again (server 8.1.2). An orphan owns no
- * partitions, so restarting it loses no data.
+ * <p>An orphan's report is contradictory: it claims to be a member, but its cluster size is 0.
+ * Migrations stay stalled until a member leaves, even after the factors are equal again (server
+ * 8.1.2). An orphan owns no partitions, so restarting it loses no data.
  *
  * <p>A node that has formed a cluster of its own is not an orphan. It may receive a write at any
  * time, and it rejoins without a restart: see {@link StalledMigrations}.

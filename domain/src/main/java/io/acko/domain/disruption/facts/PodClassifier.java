@@ -21,8 +21,8 @@ import java.util.Optional;
  */
 record PodClassifier(ObservedCluster observed, DisruptionState history, RackTopology topology) {
   /**
-   * A PVC whose pod was created within this time after it has no records from an earlier pod. No
-   * pod can start, receive a partition and be replaced within this time.
+   * If a pod was created less than this time after its PVC, the PVC has no records from an earlier
+   * pod. The time is too short for an earlier pod to start, receive a partition and be replaced.
    */
   private static final Duration CREATED_TOGETHER = Duration.ofSeconds(3);
 
@@ -77,7 +77,8 @@ record PodClassifier(ObservedCluster observed, DisruptionState history, RackTopo
     if (membership == Membership.NEVER_JOINED || history.lastStable().isEmpty()) {
       return !mayHaveHadPredecessor(pod);
     }
-    // The loss must be recorded, so that the checks wait until the other nodes have noticed it.
+    // The pod was a member. It counts as empty only after the status lists it as a lost node,
+    // because that entry makes the checks wait until the other nodes have noticed that it left.
     return history.lostNodes().containsKey(pod)
         && EphemeralStorage.hasNoPersistentData(observed, topology, pod);
   }

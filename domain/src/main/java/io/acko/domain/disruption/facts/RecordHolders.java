@@ -203,9 +203,9 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
 
   /**
    * Returns how many replicas of one record these holders can have at most. Normally each pod can
-   * have one replica. If replicas were placed across racks, each rack can have only one. That
-   * placement is relied on only until another holder restarts, because a restart may change its
-   * node ID.
+   * have one replica. If replicas were placed across racks, each rack can have only one. The count
+   * is per pod again once a holder outside {@code some} has been deleted. That pod may return with
+   * another node ID, which changes the placement.
    */
   public int replicasOn(List<String> some) {
     boolean isAcrossRacks =
@@ -214,7 +214,10 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
     return isAcrossRacks ? countByRack(some).size() : some.size();
   }
 
-  /** Counts pods by the name of their StatefulSet, which may have been deleted. */
+  /**
+   * Counts the pods of each rack, by StatefulSet name. That name is taken from the pod's name,
+   * because the StatefulSet may have been deleted.
+   */
   static Map<String, Integer> countByRack(List<String> pods) {
     Map<String, Integer> counts = new TreeMap<>();
     pods.forEach(pod -> counts.merge(pod.substring(0, pod.lastIndexOf('-')), 1, Integer::sum));

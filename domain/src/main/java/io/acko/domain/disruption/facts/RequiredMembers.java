@@ -37,7 +37,8 @@ public record RequiredMembers(List<String> pods, int count) {
     if (latest.isEmpty()) {
       return withoutHistory(context);
     }
-    // If all of the latest holders have lost their storage, the older copies are the best ones.
+    // If all pods that last held the records have lost their storage, use the pods of the last
+    // stable cluster. Their older copies are the best that remain.
     RecordHolders holders =
         context
             .operatorState()
@@ -64,8 +65,8 @@ public record RequiredMembers(List<String> pods, int count) {
   /**
    * Returns the lowest number of replicas among the namespaces that {@code min-cluster-size}
    * protects. A namespace with replication factor 1 is not protected, because every restart would
-   * stop the cluster. A node that runs alone has one replica whatever the factor is, so the spec
-   * decides in that case.
+   * stop the cluster. A node that runs alone has one replica whatever the factor is, so the factor
+   * in the spec then decides whether the namespace is protected.
    */
   public static Optional<Integer> protectedReplicas(RecordHolders holders) {
     SafetyContext context = holders.context();

@@ -46,8 +46,10 @@ public final class RestartDataLoss {
     if (!ClusterPvcs.of(context.observed()).beingDeleted(pod).isEmpty()) {
       return Optional.of("a PVC of the pod is being deleted");
     }
-    // A restart that ends stalled migrations skips the comparison below. No spec counts as applied
-    // during a stall, so the comparison would block each further increase of the storage.
+    // A pod may run neither the applied nor the desired spec. The code below then compares its data
+    // files with those of the desired spec. A restart that ends stalled migrations skips this: no
+    // new spec is recorded as applied during a stall, so the comparison would block each further
+    // increase of the storage.
     if (context.effect().endsStall()
         || context.pod(pod).filter(one -> runsKnownSpec(resource, one)).isPresent()) {
       return Optional.empty();
@@ -94,7 +96,10 @@ public final class RestartDataLoss {
         .anyMatch(config -> config.hash(resource.names()).equals(pod.runningHash()));
   }
 
-  /** Returns the namespaces that a restarted pod lacks even without a refill. */
+  /**
+   * Returns the namespaces in which a pod loses its records in a planned restart, even if no refill
+   * empties its storage.
+   */
   public static Set<String> namespaces(SafetyContext context) {
     ClusterResource resource = context.observed().resource();
     return NonPersistentNamespaces.onPlannedRestart(

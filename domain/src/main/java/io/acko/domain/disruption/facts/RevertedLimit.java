@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A limit that the operator has raised on a running server, for an edit that was then reverted.
+ * A capacity limit, such as {@code stop-writes-used-pct}, that the operator has raised on a running
+ * server for an edit that was then reverted.
  *
- * <p>The operator raises a limit before the restart that applies it, because that restart may need
- * the room. After a revert the pod no longer restarts, so the operator has to set the limit back.
- * The pod's status records what the operator has set, so that a manual change is not set back.
+ * <p>If an edit raises a limit and also needs a restart, the operator first raises the limit on the
+ * running server, because the restart may need the room. After a revert the pod no longer restarts,
+ * so the operator has to set the limit back. The pod's status records what the operator has set, so
+ * that a manual change is not set back.
  *
  * @param change the entry in the status of the pod
  * @param command the command that sets the limit back to the value in the spec

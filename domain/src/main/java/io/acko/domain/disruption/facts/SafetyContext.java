@@ -69,7 +69,10 @@ public record SafetyContext(
         .with(Effect.NONE);
   }
 
-  /** Returns the same cluster with an effect to judge. */
+  /**
+   * Returns the context for checking a disruption with this effect. The ignored pods and the
+   * members are selected again, because they depend on the effect.
+   */
   public SafetyContext with(Effect next) {
     Set<String> absent = ignorable(next);
     List<String> expected =
@@ -150,8 +153,9 @@ public record SafetyContext(
   }
 
   /**
-   * Returns a desired pod that can join only after a surplus pod has left the full cluster. Empty
-   * if there are several such pods, because together they may hold all replicas of a record.
+   * Returns the pod that the spec requires, but that cannot join because the cluster already has
+   * the maximum number of nodes. That pod can join only after a scale-down has removed another pod.
+   * Empty if there are several such pods, because together they may hold all replicas of a record.
    */
   public Optional<String> displacedPod() {
     List<String> refused =
@@ -164,8 +168,9 @@ public record SafetyContext(
   }
 
   /**
-   * Returns whether {@code maxIgnorablePods} can exclude the pod. That never applies to a desired
-   * pod that the operator restarted. Otherwise a bad change would spread to the next pod.
+   * Returns whether {@code maxIgnorablePods} can exclude the pod. The pod's server must never have
+   * started, and the pod must not be terminating or in a refill. A desired pod that the operator
+   * restarted is never excluded, because a bad change would then spread to the next pod.
    */
   public boolean isIgnorable(String name) {
     return pod(name)

@@ -11,14 +11,14 @@ import java.util.Optional;
 
 /**
  * Detects migrations that cannot finish by themselves. The fix for such a stall must not wait for a
- * stable cluster. Server 8.1.2 has two causes:
+ * stable cluster. In server 8.1.2, a stall has two possible causes:
  *
  * <ul>
- *   <li>Nodes that met with different replication factors keep their old cluster keys and partition
- *       maps until the membership changes. Making the factors equal does not help, and {@code
- *       recluster} is rejected.
- *   <li>A node without free blocks acknowledges no migrated records until it restarts with more
- *       storage.
+ *   <li>If nodes have different replication factors when they connect to each other, they keep
+ *       their old cluster keys and partition maps until the membership changes. Making the factors
+ *       equal does not help, and {@code recluster} is rejected.
+ *   <li>A node without free storage blocks acknowledges no migrated records until it restarts with
+ *       more storage.
  * </ul>
  */
 public final class StalledMigrations {
@@ -71,7 +71,8 @@ public final class StalledMigrations {
 
   /**
    * Returns whether all serving nodes are connected to each other but no node allows migrations,
-   * which may be temporary. Their cluster keys differ if they met after a network partition.
+   * which may be temporary. Cluster keys are not compared, because they differ if the stall began
+   * after a network partition.
    */
   public static boolean isStalled(ObservedCluster observed) {
     List<AerospikeEndpoint> servers = observed.servers();

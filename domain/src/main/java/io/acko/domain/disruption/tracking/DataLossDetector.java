@@ -96,6 +96,10 @@ public final class DataLossDetector {
         .map(all -> all.get(name));
   }
 
+  /**
+   * Returns whether no two pods of one rack hold the same partition; false if a pod does not report
+   * its partitions. Each {@code BigInteger} has one bit per partition.
+   */
   private static boolean isAcrossRacks(
       SafetyContext context, List<String> members, String namespace) {
     Map<Integer, BigInteger> byRack = new TreeMap<>();
@@ -130,7 +134,11 @@ public final class DataLossDetector {
         .orElse(true);
   }
 
-  /** Returns how many replicas of one record these pods can hold. */
+  /**
+   * Returns how many replicas of one record these pods can hold. Normally that is one per pod. It
+   * is one per rack if the replicas were in different racks, and no pending change of the spec
+   * moves them.
+   */
   private static long replicasOn(
       List<String> pods, StableClusterSnapshot stable, ObservedCluster observed) {
     ClusterResource resource = observed.resource();
@@ -155,8 +163,7 @@ public final class DataLossDetector {
    * Returns the loss to report in the status. A loss that the user has accepted is reported only
    * until the cluster is stable.
    *
-   * @param context the observation with the stored state, whose stable snapshot precedes this
-   *     observation
+   * @param context the new observation, with the stable snapshot that was stored before it
    * @param updated the state after this observation
    */
   static Optional<PossibleDataLoss> track(SafetyContext context, DisruptionState updated) {
@@ -219,6 +226,10 @@ public final class DataLossDetector {
     };
   }
 
+  /**
+   * Looks for a loss since the snapshot, from the most serious kind to the least: lost storage,
+   * overwritten records, unflushed writes.
+   */
   private static Optional<PossibleDataLoss> detect(
       SafetyContext context, StableClusterSnapshot stable, DisruptionState updated) {
     RecordHolders holders = new RecordHolders(context, stable);
@@ -335,8 +346,8 @@ public final class DataLossDetector {
 
   /**
    * Finds the namespaces that may have lost recent writes because servers were killed. A server
-   * acknowledges a write before it flushes the write to disk. It also flushes when it shuts down on
-   * SIGTERM (server 8.1.2).
+   * acknowledges a write before it flushes the write to disk. A normal shutdown loses no writes,
+   * because the server flushes on SIGTERM (server 8.1.2).
    */
   private static Optional<PossibleDataLoss> unflushedWrites(RecordHolders holders, Instant time) {
     SafetyContext context = holders.context();

@@ -24,8 +24,10 @@ import java.util.stream.Stream;
  * The request can then fail or be delayed, so progress is read from the observed pods and
  * StatefulSets.
  *
- * <p>A cancelled disruption stays in the journal until it is fenced. A fence is a write that
- * changes the target's resourceVersion, so that the API server rejects a delayed request.
+ * <p>A delayed request could still stop a pod after the operator has cancelled the disruption. The
+ * operator therefore changes the resourceVersion of the pod or StatefulSet, so that the API server
+ * rejects that request. This write is called a fence. A cancelled disruption stays in the journal
+ * until it is fenced.
  */
 public final class DisruptionProgress {
   private DisruptionProgress() {}
@@ -101,7 +103,10 @@ public final class DisruptionProgress {
     };
   }
 
-  /** Returns the objects that the disruption has yet to write to. */
+  /**
+   * Returns the pods that the disruption still has to delete, or the StatefulSets that it still has
+   * to scale down.
+   */
   public static List<ObjectRef> remainingTargets(Disruption disruption, ObservedCluster observed) {
     return switch (disruption.type()) {
       case DisruptionType.ScaleDown(String set, var _, var _) ->

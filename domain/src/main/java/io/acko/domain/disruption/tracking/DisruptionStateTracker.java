@@ -49,7 +49,8 @@ public final class DisruptionStateTracker {
   private static DisruptionState trackMembership(DisruptionState state, SafetyContext context) {
     Optional<String> stableKey = DisruptionGuard.stableKey(context);
     if (stableKey.isPresent()) {
-      // A scale-down stays until ScaleDownVerificationPolicy has compared the record counts.
+      // The cluster is stable again, so the started disruptions are removed from the journal. A
+      // scale-down stays there until ScaleDownVerificationPolicy has compared the record counts.
       Journal open =
           state
               .journal()

@@ -48,7 +48,9 @@ final class RecoveryTracker {
     if (joined.isEmpty()) {
       return state;
     }
-    // Partitions move when a pod joins, but not to a rack that is away.
+    // Decide whether the replicas of a record are still known to be in different racks. A joining
+    // pod moves partitions, so that is no longer known if all holders are in one cluster. While a
+    // rack is away, no partition can move to that rack.
     boolean keepsRacks =
         before.storage().acrossRacks()
             && clusters.stream()
@@ -69,9 +71,9 @@ final class RecoveryTracker {
 
   /**
    * Returns the pods to add to the holders. A pod holds records from the time at which it joins,
-   * because the other nodes drop each partition that has moved to it. A node that ran alone stays
-   * the only holder until the migrations have ended, because the cluster cannot do without that
-   * node before then.
+   * because the other nodes drop each partition that has moved to it. No pod is added if there is
+   * only one holder. Until the migrations have ended, that node has the only copy of some records,
+   * so no other pod can take its place.
    */
   private static List<String> joined(List<FormedCluster> clusters, List<String> holders) {
     if (holders.size() == 1) {

@@ -30,8 +30,10 @@ import java.util.TreeMap;
  */
 public final class RefillTracker {
   /**
-   * If a recorded restart with refill has not started within this time, the operator records it
-   * again. The age of the journal entry then shows how long the cluster may have been unobserved.
+   * How long the journal entry for a restart with refill stays usable. The operator writes the
+   * entry to the status, waits for a delay, and then deletes the pod. If the restart has not
+   * started this long after the delay, the operator writes a new entry. An entry is thus recent
+   * when its pod is deleted, and its age later shows how long the cluster may have been unobserved.
    */
   public static final Duration MAX_RECORD_AGE = Duration.ofMinutes(1);
 
@@ -109,7 +111,8 @@ public final class RefillTracker {
               "the other nodes could not hold all replicas of its records, which needs more pods"
                   + " than replicas, each with room and complete data"));
     }
-    // Meanwhile the node may have been isolated and accepted writes that only it has.
+    // The operator sees the restart late. While it was not watching, the old server may have been
+    // isolated and accepted writes that no other node has.
     if (context.now().isAfter(restart.startTime().plus(StartupFiles.REFILL_TIMEOUT))) {
       return Optional.of(refill.abandoned("the operator did not observe the restart in time"));
     }
@@ -124,7 +127,8 @@ public final class RefillTracker {
       Disruption restart, DisruptionState state, SafetyContext context) {
     SortedMap<String, Uid> peers = new TreeMap<>();
     if (restart.type() instanceof DisruptionType.Repair) {
-      // Without the broken pod, the cluster was never recorded as stable.
+      // The cluster was not recorded as stable while the pod was broken, so the present members are
+      // used instead of the last stable snapshot.
       List<String> others =
           context.members().stream().filter(name -> !restart.pods().containsKey(name)).toList();
       boolean changed =
@@ -147,6 +151,10 @@ public final class RefillTracker {
     return peers;
   }
 
+  /**
+   * Returns the refill with the stage that the new pod shows, or abandons the refill if it cannot
+   * continue.
+   */
   private static Refill advance(Refill stored, DisruptionState state, SafetyContext context) {
     Optional<ObservedPod> pod = context.pod(stored.pod());
     // The init container may have emptied the storage just before the operator withdrew the
@@ -191,6 +199,10 @@ public final class RefillTracker {
         .anyMatch(repair -> repair.pods().values().stream().anyMatch(refill::isFor));
   }
 
+  /**
+   * Returns why the new pod keeps its stored records; empty if its init container may still empty
+   * the storage.
+   */
   private static Optional<String> whyKept(ObservedPod pod) {
     if (pod.refill().isEmpty()) {
       return Optional.of("the new pod has no init container " + ObjectNames.REFILL_CONTAINER);

@@ -9,8 +9,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Recognizes a scale-down that follows a scale-up closely, as when an autoscaler and a GitOps tool
- * both set the size. Only such a scale-down waits for the scale-down delay.
+ * Recognizes a scale-down that comes soon after a scale-up. That happens, for example, when an
+ * autoscaler and a GitOps tool keep setting different sizes (flapping). Only such a scale-down
+ * waits for the scale-down delay before it removes a pod.
  */
 public final class SizeFlapping {
   /**
@@ -54,7 +55,7 @@ public final class SizeFlapping {
             .isPresent();
   }
 
-  /** Returns whether the size was raised a short time ago. */
+  /** Returns whether the size may be flapping, because it was raised a short time ago. */
   public static boolean isPossible(SafetyContext context) {
     return context
         .operatorState()
