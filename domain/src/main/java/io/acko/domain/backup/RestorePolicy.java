@@ -40,12 +40,15 @@ import java.util.stream.Collectors;
  * </ol>
  */
 final class RestorePolicy {
+  /**
+   * The key under which the Job's annotation stores the Aerospike cluster key at the Job's start.
+   */
   private static final String CLUSTER_KEY = "clusterKey";
 
   /**
-   * While its circuit breaker is open, a restore does not count as in progress. It counts again
-   * this long before its next attempt. This time is longer than the lag of a cache, so that no
-   * other Job starts together with the attempt.
+   * How long before its next attempt a restore with an open circuit breaker counts as in progress
+   * again. Until then, other backups and restores need not wait for it. This time is longer than
+   * the lag of the operator's cache, so that no other Job starts together with the attempt.
    */
   private static final Duration BEFORE_TRIAL = Duration.ofSeconds(30);
 
@@ -124,8 +127,9 @@ final class RestorePolicy {
   }
 
   private BackupPlan next(ObservedCluster cluster) {
-    // The cluster's reconcile deletes a cancelled bootstrap restore, but not while the cluster is
-    // paused or its spec is blocked.
+    // The user may have skipped or removed the spec.bootstrap that created this restore. The
+    // cluster's reconcile normally deletes the restore then, but not while the cluster is paused or
+    // its spec is blocked. The restore must therefore stop by itself.
     if (BootstrapState.isCancelled(cluster.resource(), restore)) {
       return report(
           job.waitingForCluster(
@@ -240,7 +244,8 @@ final class RestorePolicy {
               .formatted(name, String.join(", ", cluster.namespaces())));
     }
     Optional<Long> records = cluster.records(name).known();
-    // The manifest does not record the size of individual sets.
+    // The manifest does not record the size of individual sets. If only some sets are restored, the
+    // size is taken as 0, which skips the capacity check below.
     Load load =
         restore.spec().sets().isEmpty()
             ? Load.of(namespace.records(), namespace.dataBytes())
@@ -250,6 +255,7 @@ final class RestorePolicy {
     if (records.isEmpty() || room.isEmpty()) {
       return Optional.of(job.waitingForCluster("the usage of namespace " + name + " is unknown"));
     }
+    // A backup made without the operator (PLAIN) reports 0 records, because its count is unknown.
     boolean mayWrite =
         namespace.records() > 0
             || restore.status().backup().orElseThrow().id().equals(BackupId.PLAIN);
@@ -266,7 +272,8 @@ final class RestorePolicy {
       return Optional.empty();
     }
     boolean isCache = cluster.observed().spec().lifecycle().cacheNamespaces().contains(name);
-    // The manifest does not say which sets the restore writes to, or how much.
+    // The quotas of sets are ignored, because the manifest does not show which sets the restore
+    // writes to, or how much.
     return room.get().breaches().stream()
         .filter(breach -> breach.set().isEmpty())
         .filter(breach -> breach.namespace().equals(name) && !(isCache && breach.evicts()))
@@ -367,8 +374,9 @@ final class RestorePolicy {
   }
 
   /**
-   * Reports the completed restore with its counts and warnings. If the first attempt meets existing
-   * records in a namespace that was empty, clients must have written them.
+   * Reports the completed restore with its counts and warnings. The restore fails instead if it
+   * required empty namespaces, but its first attempt found that some records already existed.
+   * Clients must have written those records during the restore.
    */
   private JobProgress result(JobResult.Restored restored) {
     BackupSummary backup = restore.status().backup().orElseThrow();

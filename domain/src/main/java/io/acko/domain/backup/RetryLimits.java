@@ -114,9 +114,10 @@ final class RetryLimits {
   }
 
   /**
-   * Returns whether the time for retries has run out. The restore of {@code spec.bootstrap} has no
-   * time limit, provided that it requires empty namespaces. The user cannot forget that restore,
-   * because the cluster is not Ready without it.
+   * Returns whether the time for retries has run out. The limit prevents a restore that the user
+   * has forgotten from writing records much later. The restore of {@code spec.bootstrap} cannot be
+   * forgotten, because the cluster is not Ready without it. That restore therefore has no time
+   * limit, provided that it requires empty namespaces.
    */
   private static boolean isTooLate(
       BackupResource.Restore restore, BreakerOpenState open, Instant now) {

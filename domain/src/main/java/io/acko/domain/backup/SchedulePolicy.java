@@ -37,7 +37,12 @@ final class SchedulePolicy {
   /** The number of failed AerospikeBackups that are kept for diagnosis. */
   private static final int FAILED_KEPT = 3;
 
+  /**
+   * The key under which a listing Job's annotation stores the {@link RetentionPolicy#trigger} for
+   * which the Job was started.
+   */
   private static final String TRIGGER = "trigger";
+
   private static final DateTimeFormatter SUFFIX =
       DateTimeFormatter.ofPattern("uuuuMMddHHmm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -65,6 +70,11 @@ final class SchedulePolicy {
     return job.advance(_ -> retain(), this::ended, this::report);
   }
 
+  /**
+   * Starts the next Job of the retention, if one is needed. A first Job lists the backups in the
+   * store, and the operator selects the expired ones. A second Job deletes them. The store is
+   * listed again when {@link RetentionPolicy#trigger} changes, for example after a new backup.
+   */
   private BackupPlan retain() {
     if (schedule.spec().suspend() || observed.rejection().isPresent()) {
       return report(job.done());
@@ -121,6 +131,8 @@ final class SchedulePolicy {
     List<BackupId> selected =
         RetentionPolicy.withoutRestored(
             RetentionPolicy.select(schedule.spec().retention(), listed, observed.now()), observed);
+    // The Job's result may have had no room for all backups, so more of them may have expired. In
+    // that case the trigger is not stored, which causes another listing after the deletion.
     boolean listAgain = !selected.isEmpty() && listed.complete().size() < listed.completeCount();
     return report(
         job.succeeded(
@@ -157,6 +169,11 @@ final class SchedulePolicy {
   /**
    * Builds the plan from the progress of the retention. It adds the writes that create and delete
    * AerospikeBackups.
+   *
+   * @param applied the {@link RetentionPolicy#trigger} for which the store has already been listed
+   * @param pending the backups that are selected for deletion
+   * @param unconfirmed the cluster's newest backup, if its data cannot be trusted
+   * @param kept the backups that must stay until the user confirms a later backup
    */
   private BackupPlan report(
       JobProgress retention,

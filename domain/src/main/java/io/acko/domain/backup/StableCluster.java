@@ -106,8 +106,9 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
   }
 
   /**
-   * Predicts whether the backup fits into a namespace. A restore starts no server, so the
-   * prediction does not depend on the current time.
+   * Predicts whether the backup fits into a namespace. The current time matters only for
+   * predictions about a starting server. A restore starts no server, so {@code Instant.MAX} is
+   * passed as a placeholder.
    */
   Reading<Assessment> restoring(
       String namespace, Load backup, RestoreSpec.ExistingRecords existing) {

@@ -37,8 +37,14 @@ record UnfinishedBackup(BackupResource.Backup backup, Instant now) {
   }
 
   /**
-   * Returns why the backup cannot run. The result is empty during a routine wait, and after a
-   * single quick failure.
+   * Returns why the backup cannot run. The result is empty unless one of these is true:
+   *
+   * <ul>
+   *   <li>More than one attempt has failed.
+   *   <li>One attempt has failed, and the backup is pending although it is older than {@link
+   *       #START_GRACE}.
+   *   <li>The backup's Job has been unable to start for {@link #START_GRACE}.
+   * </ul>
    */
   Optional<Obstacle> obstacle() {
     String subject = "AerospikeBackup " + backup.metadata().name();
@@ -76,8 +82,9 @@ record UnfinishedBackup(BackupResource.Backup backup, Instant now) {
   }
 
   /**
-   * Returns whether a backup has failed once and is still pending after the grace period. This
-   * keeps the schedule's {@code Ready} false between two attempts that cannot start.
+   * Returns whether a backup has failed once and is still pending after the grace period. That
+   * happens when its first Job never started. Without this check, the schedule would become {@code
+   * Ready} again while the backup waits for its second Job.
    */
   private boolean waitsAfterALongAttempt() {
     return isPending()

@@ -30,6 +30,7 @@ public record Backoff(Duration initial, Duration cap) {
    */
   public Duration nominal(int failures) {
     int doublings = Math.clamp(failures - 1L, 0, MAX_DOUBLINGS);
+    // Return the cap directly if so many doublings could overflow a long.
     return doublings >= Long.numberOfLeadingZeros(Math.max(1, initial.toMillis())) - 1
         ? cap
         : min(initial.multipliedBy(1L << doublings), cap);

@@ -78,6 +78,8 @@ public record BreakerClosedState(
   public CircuitBreakerTransition failed(
       CircuitBreaker breaker, Failure failure, Instant at, CircuitBreakerConfig config) {
     int count = CircuitBreaker.next(failures);
+    // A permanent failure opens the breaker at once. The failure count in the status then jumps to
+    // the threshold, even if there was only one attempt.
     if (failure.kind() == FailureKind.PERMANENT) {
       return BreakerOpenState.opened(
           breaker, failure, at, config, Math.max(count, config.threshold()));

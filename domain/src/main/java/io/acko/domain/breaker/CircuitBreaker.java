@@ -88,6 +88,8 @@ public record CircuitBreaker(CircuitBreakerState state, ReconcileInputHash input
     if (force.isPresent()) {
       return reset(current, BreakerCloseCause.FORCED);
     }
+    // After an operator upgrade, afterUpgrade() has scheduled the reset for nextTrial. Wait until
+    // then, unless that time is further away than UPGRADE_JITTER.
     if (state instanceof BreakerOpenState open
         && current.scheduled().equals(input)
         && at.isBefore(open.nextTrial())
@@ -102,7 +104,8 @@ public record CircuitBreaker(CircuitBreakerState state, ReconcileInputHash input
 
   /**
    * Schedules the reset of an open breaker if only the operator version has changed. An upgrade
-   * changes the input of all clusters at once, so each cluster gets a delay derived from its input.
+   * changes the input of all clusters at once, so all open breakers would close together. To spread
+   * the attempts, each cluster gets its own delay, which is derived from its input.
    *
    * @param former the current input, but computed with the operator version that wrote the status
    */

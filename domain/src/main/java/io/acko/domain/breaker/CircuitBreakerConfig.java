@@ -18,8 +18,13 @@ public record CircuitBreakerConfig(
     int threshold, Backoff backoff, Duration openDuration, Duration maxOpenDuration) {
 
   /**
-   * Backs off from 1 s to 5 min and opens after 10 failures. Trials are 5 min apart, or 30 min to 4
-   * h after a permanent failure.
+   * The default settings.
+   *
+   * <ul>
+   *   <li>After transient failures, the backoff grows from 1 s to 5 min. The tenth failure opens
+   *       the breaker, and trials are then 5 min apart.
+   *   <li>After a permanent failure, the delay between trials grows from 30 min to 4 h.
+   * </ul>
    */
   public static final CircuitBreakerConfig DEFAULT =
       new CircuitBreakerConfig(

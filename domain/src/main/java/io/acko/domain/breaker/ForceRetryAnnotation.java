@@ -16,7 +16,10 @@ public record ForceRetryAnnotation(String annotation, String value) {
   /** The preferred annotation key. */
   public static final String ANNOTATION = PersistedKey.FORCE_RECONCILE.key();
 
-  /** All accepted keys. ACKO's documentation uses the second, and its web UI sets the third. */
+  /**
+   * All accepted keys. The documentation of ACKO, the Go operator, uses the second key, and ACKO's
+   * web UI sets the third.
+   */
   public static final List<String> KEYS =
       List.of(
           ANNOTATION,

@@ -47,8 +47,9 @@ public record Assessment(
   }
 
   /**
-   * Returns the usage that the nodes will really have. Under a hold they make no copy, so they keep
-   * their present share, whereas {@link #forecast} is the usage with the copy.
+   * Returns the usage that the nodes will really have. It differs from {@link #forecast} only
+   * during a hold. The forecast assumes that the nodes copy the records of the absent pod, but
+   * during a hold they keep their present usage.
    */
   public Forecast expected() {
     if (!isHeld()) {
@@ -86,7 +87,7 @@ public record Assessment(
   }
 
   /**
-   * Returns whether a hold of migrations puts off the breaches until the pod is back. The breaches
+   * Returns whether a hold of migrations postpones the breaches until the pod is back. The breaches
    * then occur only if the hold ends before the pod is back.
    */
   public boolean isHeld() {
@@ -100,14 +101,17 @@ public record Assessment(
         .noneMatch(NodeCapacity::starts);
   }
 
-  /** Returns whether the copying would get all servers killed. Migrations ignore stop-writes. */
+  /**
+   * Returns whether a server would reach its pod's memory limit, and so be killed. The stop-writes
+   * limits do not prevent that, because migrations ignore them.
+   */
   public boolean exhaustsMemory() {
     return breaches().stream().anyMatch(breach -> breach.limit() == Limit.POD_MEMORY);
   }
 
   /**
-   * Returns whether there are breaches that a hold could avoid. A hold covers one pod, so that no
-   * record lacks more than one replica for long.
+   * Returns whether there are breaches that a hold could avoid. A hold is used only if exactly one
+   * pod is away, so that no record lacks more than one replica for long.
    */
   private boolean needsHold() {
     return change == Change.ABSENCE

@@ -135,7 +135,10 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSuppor
     return new ClusterCapacity(grown, layout, holds);
   }
 
-  /** Returns a copy whose forecasts ignore record evictions in the accepted namespaces. */
+  /**
+   * Returns a copy whose forecasts ignore record evictions in the namespaces whose names match
+   * {@code accepted}.
+   */
   public ClusterCapacity acceptingEvictions(Predicate<String> accepted) {
     SortedMap<String, Load> changed = new TreeMap<>(loads);
     changed.replaceAll(

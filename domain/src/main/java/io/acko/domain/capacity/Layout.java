@@ -87,6 +87,7 @@ public record Layout(List<NodeCapacity> nodes, Map<String, Integer> replicas) {
         without(List.of(running.pod())).nodes.stream()
             .mapToDouble(node -> estimate.applyAsDouble(node.dead(namespace)))
             .sum();
+    // The fraction of another node's records of which the running node also has a replica.
     double commonPart = (replicas.getOrDefault(namespace, 1) - 1.0) / (nodes.size() - 1);
     return Math.min(loaded, onOthers * commonPart);
   }

@@ -64,8 +64,9 @@ public record Load(
   }
 
   /**
-   * Merges two loads whose keys overlap as far as possible. If this load has 100 records and the
-   * other has 130, the result includes 30 records of the other load.
+   * Merges two loads, assuming that every record key of the smaller load is also in the larger one.
+   * If this load has 100 records and the other has 130, the result includes 30 records of the other
+   * load.
    */
   Load plusSurplusOf(Load other) {
     Load surplus = other.times(Math.max(0, other.records - records) / Math.max(1, other.records));

@@ -50,7 +50,8 @@ final class Measurement {
     this.observed = observed;
     this.members = members;
     this.now = now;
-    // A namespace that the spec removes may fill up on its last nodes.
+    // Ignore a namespace that the spec removes. It is allowed to fill up on the last nodes that
+    // still have it.
     Set<String> desired = ReplicationFactors.of(observed.spec()).namespaces();
     for (String pod : members) {
       if (observed.node(pod) instanceof Reading.Known(var info)
@@ -156,6 +157,8 @@ final class Measurement {
    * in a stable cluster with two replicas, and varies during migrations.
    */
   private double oneReplicaOf(String name, List<ObservedNamespace> nodes) {
+    // Scales a sum up for the nodes that are in the cluster but have reported nothing. It is 1.5 if
+    // two of three nodes have reported.
     double withSilentNodes = Math.max(1, max(nodes, ObservedNamespace::clusterSize) / nodes.size());
     double records = sum(nodes, ObservedNamespace::masterObjects) * withSilentNodes;
     boolean isHeld = servers.stream().anyMatch(server -> server.info().holdsMigrations());
@@ -164,6 +167,7 @@ final class Measurement {
       records =
           Math.max(records, status(name).map(NamespaceStatus::records).orElse(0L).doubleValue());
     }
+    // Each record has one master, so the factor is the number of masters divided by all copies.
     double byMasters = records / Math.max(1, sum(nodes, ObservedNamespace::objects));
     if (isHeld) {
       // While migrations are paused, only the records that clients write get a new replica. They
@@ -230,9 +234,10 @@ final class Measurement {
   }
 
   /**
-   * Estimates what a cold start loads. Removed records stay on disk until their block is written
-   * again. The server reuses freed blocks before untouched ones, so removed records take at most
-   * the room that was ever occupied (8.1.2).
+   * Describes the storage of a namespace on one node, and estimates how many removed records a
+   * restart would load from the disk again. Removed records stay on disk until their block is
+   * written again. The server reuses freed blocks before untouched ones, so removed records take at
+   * most the room that was ever occupied (8.1.2).
    */
   private NodeStorage storage(String name, ObservedNamespace namespace, Load load) {
     ObservedStorageUsage usage = namespace.storage();
@@ -246,15 +251,19 @@ final class Measurement {
     double peak =
         Math.max((double) usage.occupiedBytes(), earlier.loadableBytes(namespace.share()));
     double written = Math.min(peak, (double) limits.totalBytes()) - limits.leastOverheadBytes();
-    // The unused end of a block has never held a record.
+    // The space that can hold removed records. It excludes the live records, and the unused end of
+    // each block, which has never held a record.
     double room = Math.max(0, written * OccupiedBlocks.fillWhenWritten(load) - used);
     ObservedContents contents = usage.contents();
     double recordBytes = value(namespace.objects()) > 0 ? used / value(namespace.objects()) : room;
     double evicted = contents.evictions() * recordBytes;
+    // How far this node's live data has shrunk since its peak, apart from record evictions.
     double fall = ((double) earlier.usedBytes() - load.dataBytes()) * namespace.share() - evicted;
-    // Only the master counts a delete, and no statistic counts truncated records.
+    // Only the master counts a delete, so multiply to include the replicas on this node.
     double deletes = contents.deletes() * value(namespace.replicationFactor());
-    // Expirations lower the usage too, so a few deletes cannot explain a large fall.
+    // Find the part of the fall that can return. No statistic counts truncated records, so after a
+    // truncation the whole fall counts. Otherwise expirations may have caused the fall, and each
+    // delete explains at most one large record.
     double explainedFall =
         contents.truncated() ? fall : Math.min(fall, deletes * LARGE_RECORD_BYTES);
     double deleted = Math.max(deletes * recordBytes, explainedFall);
@@ -288,6 +297,7 @@ final class Measurement {
         whole, whole * (100 - freePercent) / 100 - ofRecords, podLimit(server.pod()));
   }
 
+  /** Returns the memory limit that a pod runs with, which may be the old one during a rollout. */
   private double podLimit(String pod) {
     ClusterSpec spec = observed.spec();
     double desired = NodeMemory.limitIn(spec);

@@ -103,7 +103,9 @@ public record NamespaceLimits(
           case FILES -> files * CapacitySetting.FILE_SIZE.in(namespace);
           case DEVICES -> medium == Medium.DEVICES ? totalBytes / parts * devices : totalBytes;
         };
-    // The server rounds the configured size, so keep the reported size if it was not edited.
+    // The server rounds the configured size. Keep the size that it has reported (totalBytes),
+    // unless the new configuration changes the size or the medium. Also keep it if the server has
+    // not reported its configured size, because a change cannot be detected then.
     boolean isReported = medium == Medium.DEVICES || configuredBytes() > 0;
     boolean sameSize =
         !isReported || (medium == medium(files, devices) && bytes == configuredBytes());

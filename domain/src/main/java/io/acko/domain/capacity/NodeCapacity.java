@@ -50,7 +50,8 @@ public record NodeCapacity(
   }
 
   /**
-   * Returns this starting node with the ID that its pod gets. An unknown ID counts as a new one.
+   * Returns this starting node with the node ID that it will have after the start. If that ID is
+   * unknown, it is assumed to differ from the present ID.
    */
   public NodeCapacity startingAs(Reading<String> next) {
     boolean isSame = next.known().isPresent() && next.equals(id);

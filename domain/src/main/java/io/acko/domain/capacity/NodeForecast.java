@@ -17,6 +17,13 @@ final class NodeForecast {
 
   private final List<Usage> usages = new ArrayList<>();
 
+  /**
+   * What the node would store for one namespace.
+   *
+   * @param load the likely amount of data, which is compared with the limits that stop writes
+   * @param cautiousLoad a pessimistic amount, which is compared with the thresholds for record
+   *     eviction
+   */
   private record Held(String name, NodeStorage storage, Load load, Load cautiousLoad) {
     double occupiedBytes() {
       return storage.blocks().bytes();
@@ -85,6 +92,8 @@ final class NodeForecast {
 
   private void addEviction(Held held) {
     Load load = held.cautiousLoad();
+    // A starting server repeats the last record eviction, however much room it has. The expected
+    // and the allowed value are therefore the same, so this limit is always reached.
     if (node.starts() && load.evictionCutoff().isPresent()) {
       double cutoff = (double) load.evictionCutoff().get().getEpochSecond();
       add(held, Limit.EVICTION_CUTOFF, cutoff, cutoff, FULL);

@@ -32,6 +32,11 @@ public record NodeMemory(double systemBytes, double otherBytes, double podLimitB
         .orElse(0.0);
   }
 
+  /**
+   * Returns the memory with another container limit. If the server sees no more memory than about
+   * its present limit, it is assumed to track its cgroup. Its system memory then changes in
+   * proportion to the limit.
+   */
   NodeMemory withPodLimit(double bytes) {
     boolean tracksCgroup =
         bytes > 0 && podLimitBytes > 0 && systemBytes <= podLimitBytes * ROUNDING;
@@ -40,9 +45,10 @@ public record NodeMemory(double systemBytes, double otherBytes, double podLimitB
   }
 
   /**
-   * Returns the memory that an empty server needs. It is taken as 0 if the pod has no limit, or one
-   * that does not exceed the usual amount. In the second case, the preflight (a trial start in a
-   * separate pod) tests whether the server can run with that limit.
+   * Returns the memory that a forecast reserves for a server without records, normally {@link
+   * #IDLE_BYTES}. The result is 0 if the pod has no memory limit, or if the limit is at most that
+   * amount. For such a small limit, the preflight (a trial start in a separate pod) tests whether
+   * the server can run.
    */
   double idleBytes() {
     return podLimitBytes > IDLE_BYTES ? IDLE_BYTES : 0;

@@ -31,6 +31,7 @@ public record NodeStorage(
     return new NodeStorage(other, blocks, dead, deadWithoutCutoff);
   }
 
+  /** Returns this storage after {@code eviction-reset}, when a start also loads evicted records. */
   NodeStorage withoutCutoff() {
     return new NodeStorage(limits, blocks, deadWithoutCutoff, deadWithoutCutoff);
   }
@@ -40,8 +41,9 @@ public record NodeStorage(
   }
 
   /**
-   * Returns the memory that the namespace uses if its indexes have this size. An open block takes
-   * memory only as it is written.
+   * Returns the memory that the namespace uses if its indexes have this size. The records count
+   * only if they are stored in memory. The unused part of a block that is still being written takes
+   * no memory.
    */
   double memoryBytes(double indexBytes) {
     return indexBytes

@@ -28,6 +28,8 @@ public record OccupiedBlocks(double liveBytes, double overheadBytes) {
     // Records that arrive fill new blocks, and the gaps in the old blocks remain.
     double withPresentGaps =
         Math.max(bytes(), liveBytes + leastOverhead) + (data - liveBytes) / fill;
+    // Later, updates leave gaps in the new blocks too. There are two estimates for that long-term
+    // size, and the smaller one is used.
     double whenOverwritten = data / fillWhenOverwritten(fill, limits) + leastOverhead;
     double lasting = Math.min(whenOverwritten, likePresentBlocks(data, limits));
     return new OccupiedBlocks(
@@ -74,9 +76,10 @@ public record OccupiedBlocks(double liveBytes, double overheadBytes) {
   }
 
   /**
-   * Returns the mean fraction of a block that live records fill under random updates. A block loses
-   * its records exponentially until it is defragmented, which gives 0.72 for small records and the
-   * default threshold.
+   * Returns the mean fraction of a block that live records fill under random updates. Each update
+   * moves a record to another block. The live part of a block therefore shrinks exponentially, from
+   * {@code whenWritten} down to the threshold at which the block is defragmented. For small records
+   * and the default threshold, the mean is 0.72.
    */
   private static double fillWhenOverwritten(double whenWritten, NamespaceLimits limits) {
     CapacitySetting setting = CapacitySetting.DEFRAG_THRESHOLD;

@@ -54,7 +54,8 @@ final class Remedies {
     }
     return Stream.of(morePods(), higherLimits(), largerStorage(), refill())
         .flatMap(Optional::stream)
-        // An alternative that follows a revert would read as if it needed the revert too.
+        // The remedies are joined with "or", and those that need a revert come last. In "revert the
+        // edit, do A, or do B", the user could think that B needs the revert too.
         .sorted(Comparator.comparing(remedy -> remedy.startsWith(REVERT)))
         .toList();
   }
@@ -125,13 +126,15 @@ final class Remedies {
         : Optional.empty();
   }
 
+  /** Returns an edit that moves the breached limit just beyond the expected usage, if possible. */
   private Optional<Edit> raise(Usage breach, Layout layout) {
     long percent = (long) (100 * breach.expected() / breach.whole()) + 1;
     long mebibytes = roundedUp(breach.expected() / Usage.MEBIBYTE);
     long bytes = mebibytes * Usage.MEBIBYTE;
     long records = roundedUp(breach.expected());
     return switch (breach.limit()) {
-      // A threshold at the stop-writes limit would never evict.
+      // The eviction threshold must stay below the usage at which writes stop. Otherwise the server
+      // would never evict records.
       case EVICT_USED ->
           percent < limits(breach).limitPercent()
               ? percentage(breach, layout, CapacitySetting.EVICT_USED, percent)
@@ -292,8 +295,9 @@ final class Remedies {
   }
 
   /**
-   * Adds the advice to revert the edit first, where that is needed. A replication factor or limit
-   * that does not fit blocks the whole spec, including a remedy that is added to that spec.
+   * Adds the advice to revert the user's edit first, where that is needed. If the records do not
+   * fit with a new replication factor or limit, the operator blocks the whole spec. A remedy in
+   * that spec, such as more pods, would be blocked too, so it must be a separate change.
    */
   private String inOwnChange(String remedy) {
     return switch (assessment.change()) {

@@ -29,8 +29,8 @@ public final class Sizing {
    * Returns the smallest storage that accepts writes with this much data. The result is never below
    * the storage size in {@code limits}.
    *
-   * @param fillPercent the percentage of an occupied block that current records fill; updates lower
-   *     it to {@code defrag-lwm-pct}
+   * @param fillPercent the percentage of an occupied storage block that current records fill.
+   *     Updates leave gaps in a block, so the percentage can fall as low as {@code defrag-lwm-pct}
    */
   public static long storageBytes(NamespaceLimits limits, long dataBytes, long fillPercent) {
     long step = NamespaceLimits.BLOCK_BYTES * limits.parts();

@@ -30,7 +30,8 @@ public final class TighterLimits {
 
   /**
    * Returns the limits that the same records would reach sooner with the later spec. A change in
-   * the number of pods does not count. The amounts in the result are those of a single record.
+   * the number of pods does not count. The real data is unknown here, so both specs are evaluated
+   * with one imaginary record. The amounts in the result are those of that record.
    */
   public static List<Usage> between(ClusterSpec earlier, ClusterSpec later, ObjectNames names) {
     List<Usage> tighter = new ArrayList<>();

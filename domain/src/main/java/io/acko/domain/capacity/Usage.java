@@ -11,7 +11,7 @@ import java.time.Instant;
  *
  * @param set the set that has the quota; empty for the other limits
  * @param allowed the amount at which the limit is reached
- * @param whole the amount that is 100 %
+ * @param whole the amount to which percentages refer, such as the size of the storage
  */
 public record Usage(
     String pod,

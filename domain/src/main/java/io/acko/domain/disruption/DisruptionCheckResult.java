@@ -59,6 +59,11 @@ public sealed interface DisruptionCheckResult {
     };
   }
 
+  /**
+   * Grants the disruption if it is already recorded and the delay has passed. A disruption that is
+   * not recorded yet is recorded now. It is also recorded again if its time is in the future, or if
+   * it is a refill whose entry is too old.
+   */
   private static DisruptionCheckResult confirm(
       Disruption requested, Duration delay, SafetyContext context) {
     PersistedOperatorState storedState = context.operatorState();
@@ -95,6 +100,7 @@ public sealed interface DisruptionCheckResult {
    * then counts from the time at which the disruption was recorded.
    */
   private static Instant firstReading(Disruption recorded, SafetyContext context) {
+    // Whether the delay may begin before the disruption was recorded.
     boolean overlaps =
         switch (recorded.type()) {
           case DisruptionType.Restart _ -> recorded.refill().isEmpty();

@@ -27,17 +27,20 @@ public enum PdbEvictionState {
    */
   BLOCKED;
 
-  /** Returns the mode for the observed cluster and its stored state. */
+  /** Decides from the observed cluster and from the history in its status. */
   public static PdbEvictionState of(SafetyContext context, ReconcileDelays delays) {
     PersistedOperatorState state = context.operatorState();
-    // The status may have been lost, so a ready server that does not respond may hold records.
+    // A cluster that has never formed has no data to protect. But a cluster also looks new if its
+    // status was lost. This shortcut therefore does not apply while the data of a server is
+    // unknown, as when a ready server does not respond.
     if (context.neverFormed()
         && context.observed().servers().stream()
             .noneMatch(server -> context.facts(server.pod()).data() == PodFacts.Data.UNKNOWN)) {
       return ALLOWED;
     }
-    if ( // The verification of a scale-down stops no pod.
-    !state.journal().entries().equals(state.journal().scaleDown().stream().toList())
+    // The journal lists the operator's unfinished disruptions. Every entry blocks here, except a
+    // scale-down that has started. Verifying its record counts stops no pod.
+    if (!state.journal().entries().equals(state.journal().scaleDown().stream().toList())
         || state.hibernation().isPresent()
         // While a namespace is being added or removed, a single pod may hold all its records.
         || NamespacePresence.differ(context)) {

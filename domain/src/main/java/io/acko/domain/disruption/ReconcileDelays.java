@@ -12,10 +12,11 @@ import java.util.Comparator;
  * @param stabilityWindow how long the nodes must report the same cluster key before a pod is
  *     disrupted or the PDB allows evictions. The value is for the default heartbeat settings. After
  *     a node has stopped, the others still report the old key for up to 2.9 s (measured on server
- *     8.1.2), and a reading can be 2.1 s old.
+ *     8.1.2), and the operator's reading of the key can be 2.1 s old. The default of 5 s covers
+ *     both.
  * @param scaleDownDelay how long a smaller size must stay in the spec before a pod is removed. The
- *     delay applies only if the size was raised shortly before. Two controllers that both set the
- *     size can flip it back and forth.
+ *     delay applies only if the size was raised shortly before. It protects against two
+ *     controllers, such as an autoscaler and a GitOps tool, that change the size back and forth.
  * @param pollInterval the usual time between two reconciles of a cluster that is changing
  */
 public record ReconcileDelays(
@@ -25,8 +26,8 @@ public record ReconcileDelays(
 
   /**
    * Returns the stability window of a cluster. If its heartbeat settings detect a failed node later
-   * than the defaults do, the window grows by that difference. The applied spec counts too, because
-   * some nodes still run with it during a change.
+   * than the defaults do, the window grows by that difference. During a change, some nodes still
+   * run with the previous spec, so the slower settings of the two specs are used.
    */
   public Duration stabilityWindow(ClusterResource resource) {
     Duration slowest =

@@ -34,8 +34,9 @@ final class AsbFormat {
   private AsbFormat() {}
 
   /**
-   * Returns the definitions up to the first entry that is a record, malformed or cut off. The
-   * result may be incomplete. To detect that, compare it with a count from another source.
+   * Returns the definitions at the start of a file. Parsing stops at the first data record, or at
+   * an entry that is malformed or cut off. The result may be incomplete. To detect that, compare it
+   * with a count from another source.
    */
   static List<AsbDefinition> parse(String head) {
     Matcher header = HEADER.matcher(head);

@@ -44,6 +44,7 @@ final class BackupSteps {
       StoreDecisions store) {
     this.request = request;
     this.task = task;
+    // The first part of the pod's UID gives each attempt its own directory.
     this.id =
         new BackupId(
             BackupId.prefix(task.startedAt(), task.backupName()) + "-" + podUid.split("-", 2)[0]);
@@ -51,7 +52,10 @@ final class BackupSteps {
     this.store = store;
   }
 
-  /** Frees the space of failed attempts, claims a directory, and configures absctl. */
+  /**
+   * Plans to delete the directories of failed attempts and to mark the new directory with its
+   * owner. Also configures absctl.
+   */
   JobPlan plan(String root) {
     String owner = task.scheduleName().orElse(request.ownerUid().text());
     List<StoreOperation> operations = new ArrayList<>(store.cleanUp(id, owner));
@@ -105,7 +109,8 @@ final class BackupSteps {
       sizeBytes += report.get().count("bytes-written");
       sampleWarning(name, written.records()).ifPresent(warnings::add);
     }
-    // A restore creates the indexes from the manifest, in the form that its server understands.
+    // The manifest stores the index definitions. A restore builds its commands from them, in the
+    // syntax of the server version to which it restores.
     String indexes = facts.text("indexes").strip();
     if (indexes.startsWith("ERROR")) {
       return failed("A node does not list its indexes: " + indexes);

@@ -150,9 +150,10 @@ public final class JobManifest {
         .put("restartPolicy", "Never")
         // The shell ignores SIGTERM, and an interrupted attempt has nothing to save.
         .put("terminationGracePeriodSeconds", 1)
-        // Workload identity injects a token of its own.
+        // Cloud workload identity works without this token, because it injects its own.
         .put("automountServiceAccountToken", false)
-        // If a Service were named rclone, rclone would read its variables as options.
+        // For a Service named rclone, Kubernetes would set variables such as RCLONE_PORT. The tool
+        // rclone, which accesses the store, would read them as options.
         .put("enableServiceLinks", false)
         .putText("serviceAccountName", settings.serviceAccountName())
         .put(
@@ -226,6 +227,7 @@ public final class JobManifest {
         decide(JobStep.JUDGE_RESTORE));
   }
 
+  /** Returns the containers of a Job that lists or deletes backups, and contacts no server. */
   private List<JsonObject> onHistory(JobStep step, boolean changesStore) {
     JsonObject read = read("read-store", Optional.empty(), "listing manifests");
     return changesStore
@@ -261,6 +263,7 @@ public final class JobManifest {
         .build();
   }
 
+  /** Builds a container that runs a script in the server's image, to send commands to the nodes. */
   private JsonObject server(
       String name, String script, Map<String, String> input, JobTask.Servers servers) {
     return container(name, servers.image(), input, Access.NONE)
@@ -268,6 +271,11 @@ public final class JobManifest {
         .build();
   }
 
+  /**
+   * Builds a container that reads from the store.
+   *
+   * @param parts what to fetch, as words separated by spaces. {@code read-store.sh} defines them
+   */
   private JsonObject read(String name, Optional<BackupId> id, String parts) {
     Map<String, String> input =
         Map.of("BACKUP_ID", id.map(BackupId::text).orElse(""), "PARTS", parts);

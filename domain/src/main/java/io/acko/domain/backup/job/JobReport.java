@@ -27,8 +27,13 @@ import java.util.Optional;
  * share. The size limits in this class still fit if two more containers are injected into the pod.
  */
 public final class JobReport {
+  /** The most IDs in {@link JobResult.Listed#complete}. */
   static final int MAX_LISTED = 18;
+
+  /** The most IDs in {@link JobResult.Listed#kept}. */
   static final int MAX_KEPT_LISTED = 5;
+
+  /** The most characters of JSON for all {@link JobResult.Described#rows} together. */
   static final int MAX_ROWS_LENGTH = 2350;
 
   private static final int MAX_WARNING_BYTES = 750;

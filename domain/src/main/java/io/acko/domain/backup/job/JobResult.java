@@ -31,11 +31,13 @@ public sealed interface JobResult {
   record RestoredNamespace(String name, long written, long expired, long existed) {}
 
   /**
-   * The backups of a schedule that its retention may delete, in the order of deletion: first the
-   * superseded backups, then the good ones, each oldest first. The newer backups may be missing
-   * from the list, because it must fit into a termination message.
+   * The backups of a schedule that its retention may delete. {@code BackupState} explains when a
+   * backup is good, superseded or kept.
    *
    * @param completeCount the number of these backups, including the backups that are not listed
+   * @param complete these backups in the order of deletion: first the superseded backups, then the
+   *     good ones, each oldest first. The end of the list may be cut off, because the result must
+   *     fit into a container's termination message
    * @param unconfirmed the newest backup of the cluster, if that backup is not good
    * @param kept backups that the retention must keep until the user confirms a later backup. Only
    *     the newest are listed

@@ -21,9 +21,10 @@ public final class JobResults {
   private JobResults() {}
 
   /**
-   * Returns how a Job ended; empty while it runs. Only the message of a pod's last container counts
-   * as a success, so a Job whose pod was deleted has failed. A Job has also failed if it exceeds
-   * {@link #START_TIMEOUT}.
+   * Returns how a Job ended; empty while it runs. A successful Job reports its result in the
+   * termination message of its last container. If the pod was deleted, that message is lost, so the
+   * Job counts as failed. A Job has also failed if no container has been running for {@link
+   * #START_TIMEOUT}.
    *
    * @param pods the pods that the Job controls
    */
@@ -93,7 +94,10 @@ public final class JobResults {
     return Optional.empty();
   }
 
-  /** Returns whether a pod has failed or is stuck before the container that restores records. */
+  /**
+   * Returns whether a pod is known to have restored no record. That is so if the pod has failed or
+   * is stuck, and the container that writes the records has not started.
+   */
   public static boolean hasNotStarted(JsonObject pod) {
     Stream<JsonObject> restoring =
         containers(pod).filter(container -> container.has("name", JobManifest.RESTORE_CONTAINER));

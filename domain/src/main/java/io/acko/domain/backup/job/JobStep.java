@@ -34,8 +34,8 @@ public enum JobStep {
 
   /**
    * The most bytes that are read from the start of a backup file ({@code .asb}), both before and
-   * after decompression. The same limit applies to the total size of a namespace's UDF and index
-   * definitions.
+   * after decompression. The start of a file can define indexes and user-defined functions (UDFs).
+   * The same limit applies to the total size of those definitions in a namespace.
    */
   public static final int MAX_HEAD_BYTES = 8 * 1024 * 1024;
 

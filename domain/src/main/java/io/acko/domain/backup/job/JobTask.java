@@ -9,7 +9,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** What a Job does. Each task ends with its own kind of {@link JobResult}, or fails. */
+/**
+ * What a backup, restore or retention Job does. Each task ends with its own kind of {@link
+ * JobResult}, or fails.
+ */
 public sealed interface JobTask {
 
   /** Returns the namespaces whose records the Job reads or writes. */
@@ -89,8 +92,8 @@ public sealed interface JobTask {
   /**
    * Describes the backups of all clusters for a person. Ends with {@link JobResult.Described}.
    *
-   * @param before if present, only backups older than this ID are described. This continues an
-   *     incomplete result
+   * @param before if present, only backups older than this ID are described. This requests the next
+   *     page if an earlier result had no room for all backups
    * @param confirm as in {@link ListBackups}
    */
   record Describe(Optional<BackupId> before, Optional<BackupId> confirm) implements JobTask {}

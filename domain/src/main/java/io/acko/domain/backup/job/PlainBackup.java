@@ -28,6 +28,8 @@ record PlainBackup(List<Files> namespaces) {
    * the files do not form a single plain backup.
    */
   static Reading<PlainBackup> read(JobFacts facts, String url) {
+    // read-store.sh lists the files in "plain". If line N names an .asb file, the script stores the
+    // start of that file in "headers/N".
     List<String> paths = facts.lines("plain");
     if (paths.stream()
         .anyMatch(

@@ -22,17 +22,23 @@ import java.util.stream.Collectors;
 
 /**
  * The two decisions inside a restore Job. Before Aerospike's restore tool absctl runs, {@link
- * #plan} verifies the backup and configures the tool. Afterwards, {@link #judge()} checks that
- * every record is accounted for.
+ * #plan} verifies the backup and configures the tool. Afterwards, {@link #judge()} checks that no
+ * record is missing.
  */
 final class RestoreSteps {
   private final JobRequest request;
   private final JobTask.Restore task;
   private final JobFacts facts;
+
+  /**
+   * Returns the start of the n-th backup file that {@code facts/heads} lists. The start of a file
+   * can define indexes and user-defined functions (UDFs).
+   */
   private final IntFunction<String> heads;
+
   private final Instant now;
 
-  /** What the restore of a namespace has to account for. */
+  /** What the backup contains for one namespace. The counts of the restore are compared with it. */
   private record Expected(
       String namespace, long records, long indexes, long udfs, boolean hasFiles) {}
 
@@ -79,8 +85,9 @@ final class RestoreSteps {
   }
 
   /**
-   * Plans the restore of a backup that was made without the operator. Without a manifest, a
-   * validation counts the records, and absctl creates the indexes.
+   * Plans the restore of a backup that was made without the operator. Such a backup has no manifest
+   * with its record counts and indexes. An extra run of absctl, the validation, therefore counts
+   * the records, and absctl creates the indexes from the backup files.
    */
   private JobPlan planPlain(AbsctlConfig absctl) {
     String url = request.destination().url();
@@ -108,9 +115,10 @@ final class RestoreSteps {
   }
 
   /**
-   * Adds the runs of absctl that write to the cluster. absctl reads the UDF and index definitions
-   * from a checked copy, and not from the store. An attacker who replaces a file after the check
-   * therefore cannot inject an info command.
+   * Adds the runs of absctl that write to the cluster. absctl puts the names of UDFs and indexes
+   * into info commands without checking them. This method checks the definitions and copies them
+   * into the plan, and absctl reads that copy instead of the store. An attacker who replaces a file
+   * after the check therefore cannot inject an info command.
    */
   private JobPlan withRestores(
       Map<String, String> start, List<Files> selected, AbsctlConfig absctl) {
@@ -314,6 +322,7 @@ final class RestoreSteps {
     return !facts.text("udfs").isBlank();
   }
 
+  /** Returns whether the backup was made without the operator, and so has no manifest. */
   private boolean isPlain() {
     return task.backup().equals(BackupId.PLAIN);
   }

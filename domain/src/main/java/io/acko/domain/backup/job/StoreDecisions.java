@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  */
 public final class StoreDecisions {
 
+  /** How many characters of {@link BackupLineage#line}, a cluster's UID, a row shows. */
   private static final int LINE_LENGTH = 8;
 
   /**
@@ -76,7 +77,10 @@ public final class StoreDecisions {
         .toList();
   }
 
-  /** Returns the first write of an attempt, which precedes its data. */
+  /**
+   * Returns the write of the owner file, which shows who created the directory. An attempt writes
+   * this file before its data.
+   */
   public StoreOperation.WriteFile claim(BackupId attempt, String owner) {
     return marker(attempt, StoreLayout.ownerFile(cluster, owner));
   }
@@ -238,7 +242,10 @@ public final class StoreDecisions {
     return failed(FailureReason.BACKUP_DAMAGED, url + "/" + problem + ". Nothing was restored");
   }
 
-  /** Records the confirmation, and lists the backups of a schedule. */
+  /**
+   * Lists the backups of a schedule. If the task names a backup whose data the user has confirmed
+   * as right, that confirmation is first recorded in the store.
+   */
   public Decision list(JobTask.ListBackups task) {
     List<StoreOperation> confirmation = confirm(task.confirm());
     BackupHistory history = history(contents.after(confirmation));
@@ -253,7 +260,10 @@ public final class StoreDecisions {
             kept.subList(Math.max(0, kept.size() - JobReport.MAX_KEPT_LISTED), kept.size())));
   }
 
-  /** Records the confirmation, and describes as many backups as fit into the result. */
+  /**
+   * Describes as many backups as fit into the result, newest first. A confirmation in the task is
+   * recorded first, as in {@link #list}.
+   */
   public Decision describe(JobTask.Describe task) {
     List<StoreOperation> confirmation = confirm(task.confirm());
     List<StoredBackup> backups =
@@ -299,6 +309,8 @@ public final class StoreDecisions {
     List<StoreOperation> operations = new ArrayList<>();
     List<BackupId> skipped = new ArrayList<>();
     for (BackupId id : task.backups()) {
+      // A backup may be deleted only while the cluster's newest backup is good. The last backup in
+      // the order of deletion always stays.
       boolean replaced =
           history.unconfirmed().isEmpty()
               && deletable.contains(id)

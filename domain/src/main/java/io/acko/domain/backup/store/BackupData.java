@@ -74,9 +74,10 @@ public record BackupData(
   }
 
   /**
-   * Describes the first name that a restore must not use; empty if there is none. The checksum of a
-   * manifest does not protect the names, because an attacker who changes a name can also compute
-   * the new checksum.
+   * Checks the names of the namespaces, indexes and files before a restore uses them. Returns a
+   * description of the first invalid name; empty if all are valid. The checksum of a manifest does
+   * not protect the names, because an attacker who changes a name can also compute the new
+   * checksum.
    */
   public Optional<String> invalidName() {
     List<String> names = namespaces.stream().map(Namespace::name).toList();

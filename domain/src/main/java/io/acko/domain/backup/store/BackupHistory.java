@@ -89,6 +89,7 @@ public final class BackupHistory {
         .toList();
   }
 
+  /** Collects the IDs in one list of the lineage, such as {@code kept}, from all manifests. */
   private static Set<BackupId> named(
       List<StoredBackup> backups, Function<BackupLineage, List<BackupId>> list) {
     return backups.stream()
@@ -106,6 +107,8 @@ public final class BackupHistory {
     if (stored.isUnreadable()) {
       return stored;
     }
+    // True if this backup's files do not name the newest confirmation. The backup was then made
+    // before the user gave that confirmation, but it can be newer than the confirmed backup.
     boolean predatesConfirmation =
         backup.confirmed().map(this::isSettled).orElse(confirmed.isPresent());
     if (predatesConfirmation && isSettled(backup.id())) {
@@ -115,6 +118,8 @@ public final class BackupHistory {
     if (!isConfirmed && !stored.isGood()) {
       return superseded.contains(backup.id()) ? BackupState.SUPERSEDED : stored;
     }
+    // This backup was good, and is newer than the confirmed backup. But the confirmation did not
+    // mark it, so its data does not follow from the confirmed data.
     if (!isConfirmed && predatesConfirmation) {
       return BackupState.DIVERGED;
     }
@@ -179,6 +184,8 @@ public final class BackupHistory {
     List<BackupId> superseded = new ArrayList<>(inState(BackupState.SUPERSEDED));
     superseded.removeIf(this::isSettled);
     List<BackupId> dip = dip().map(StoredBackup::id).toList();
+    // The number of records has recovered from a drop without a restore of the last good backup.
+    // Keep that backup, and mark the backups made during the drop as superseded.
     if (state.isGood() && !restored && !dip.isEmpty()) {
       lastGood().map(StoredBackup::id).ifPresent(kept::add);
       superseded.addAll(dip.reversed());
@@ -210,6 +217,12 @@ public final class BackupHistory {
         && past.getLast().id().startedAt().isBefore(restore.startedAt());
   }
 
+  /**
+   * Returns the state of a new backup that follows {@code previous}.
+   *
+   * @param restored whether the cluster has just restored {@code previous}. It then does not matter
+   *     that the cluster was recreated or had reported a loss
+   */
   private BackupState stateAfter(
       StoredBackup previous, boolean restored, BackupOrigin origin, BackupData data) {
     if (previous.manifest().isEmpty()) {
@@ -296,8 +309,8 @@ public final class BackupHistory {
 
   /**
    * Returns the writes that mark a backup as confirmed, together with the later backups that
-   * continue its data. The newest backup is marked first, so that an interruption cannot turn an
-   * older backup into the last good one.
+   * continue its data, which means that they show no data loss since that backup. The newest backup
+   * is marked first, so that an interruption cannot turn an older backup into the last good one.
    *
    * <p>There are no writes if:
    *

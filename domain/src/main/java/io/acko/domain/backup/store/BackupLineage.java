@@ -13,11 +13,14 @@ import java.util.Optional;
  * <p>The lineage is stored in the backup's manifest. It repeats what still matters from earlier
  * manifests, so that deleting old backups changes the state of no other backup.
  *
- * @param line the UID of the cluster in which the data originated
+ * @param state the result of the comparison when this backup was made
+ * @param line the UID of the cluster in which the data originated. A recreated cluster that
+ *     restores the last good backup keeps the value of that backup
  * @param previous the preceding backup. If the cluster has just restored its last good backup, this
  *     is the restored backup
  * @param confirmed the newest backup that a person had confirmed when this backup was made
- * @param kept the last good backup before each temporary drop in the number of records
+ * @param kept the last good backup before each temporary drop in the number of records. Retention
+ *     keeps these backups until the user confirms a later one
  * @param superseded the backups that were made during those drops
  */
 public record BackupLineage(

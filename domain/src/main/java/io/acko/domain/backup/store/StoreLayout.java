@@ -23,8 +23,9 @@ public final class StoreLayout {
   public static final String OWNER_PREFIX = PersistedKey.BACKUP_OWNER.key();
 
   /**
-   * The name prefix of a file that records the user's confirmation. The rest of the name is the ID
-   * of the confirmed backup. Later backups that continue its data get the same file.
+   * The name prefix of a file that records a confirmation: the user has declared that the data of a
+   * backup is right. The rest of the name is the ID of the confirmed backup. Later backups get the
+   * same file if they show no data loss since the confirmed backup.
    */
   static final String CONFIRMED_PREFIX = PersistedKey.BACKUP_CONFIRMED.key();
 
@@ -56,6 +57,7 @@ public final class StoreLayout {
     if (!file.startsWith(OWNER_PREFIX)) {
       return Optional.empty();
     }
+    // The parts are the Kubernetes namespace, the cluster's name and the owner.
     String[] parts = file.substring(OWNER_PREFIX.length()).split(SEPARATOR, -1);
     return parts.length == 3 ? Optional.of(new ClusterKey(parts[0], parts[1])) : Optional.empty();
   }

@@ -3,8 +3,8 @@ package io.acko.domain.backup.store;
 import io.acko.domain.spec.BackupId;
 
 /**
- * A change to a store. Paths are relative to its prefix. The operations of a list must be performed
- * in order. If an operation fails, the rest must not run.
+ * A change to a store. Paths are relative to the directory (prefix) that holds the backups. The
+ * operations of a list must be performed in order. If an operation fails, the rest must not run.
  *
  * <p>A store is the bucket, Azure container or PVC that holds the backups.
  */
@@ -20,8 +20,8 @@ public sealed interface StoreOperation {
   record DeleteFile(String path) implements StoreOperation {}
 
   /**
-   * Deletes a directory that has no manifest. Its owner file is deleted last, so that an
-   * interrupted deletion can be repeated.
+   * Deletes a directory that has no manifest. The owner file, which shows who created the
+   * directory, is deleted last, so that an interrupted deletion can be repeated.
    */
   record RemoveDirectory(BackupId id) implements StoreOperation {}
 }

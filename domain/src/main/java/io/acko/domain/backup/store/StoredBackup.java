@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * @param cluster the cluster that was backed up; empty if neither the manifest nor an owner file
  *     names a cluster
  * @param manifest the backup's manifest; empty if the manifest is unreadable
- * @param confirmed the ID of the newest confirmed backup that this backup's manifest or
- *     confirmation files name
+ * @param confirmed the newest backup that the user has confirmed, according to the files in this
+ *     directory. It can be this backup or an earlier one
  */
 public record StoredBackup(
     BackupId id,

@@ -34,8 +34,8 @@ public final class BackupChecks {
 
   /**
    * Returns why a new attempt of a backup or restore must wait, if the operator is about to stop a
-   * pod. A disruption that already waits for a backup goes before the next backup. Otherwise a
-   * series of backups could delay the disruption forever.
+   * pod. The attempt also waits if a restart or removal is already waiting for an earlier backup.
+   * Otherwise a series of backups could delay that restart or removal forever.
    */
   public static Optional<String> reasonToDelayJob(ClusterResource cluster) {
     boolean waiting = cluster.status().problem(Reason.BACKUP_IN_PROGRESS).isPresent();

@@ -53,7 +53,10 @@ public final class CanaryRollout {
         : List.of();
   }
 
-  /** Returns whether the pod's restart needs an approval once another pod runs the spec. */
+  /**
+   * Predicts whether the rollout will wait for an approval before it restarts this pod. It assumes
+   * that another pod, the canary, already runs the new spec by then.
+   */
   public static boolean willPause(SafetyContext context, String pod) {
     ClusterResource resource = context.observed().resource();
     if (!resource.lifecycle().hasCanary()) {
@@ -90,8 +93,8 @@ public final class CanaryRollout {
   }
 
   /**
-   * Finds a ready, up-to-date pod in a rack whose desired revision differs from the applied
-   * revision.
+   * Finds the canary: a ready pod that already runs the new revision. Only racks that have changed
+   * since the last fully applied spec are searched.
    */
   private static Optional<String> first(SafetyContext context) {
     Optional<ClusterSpec> before = context.observed().resource().appliedSpec();

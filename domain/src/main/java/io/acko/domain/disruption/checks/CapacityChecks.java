@@ -36,13 +36,15 @@ public final class CapacityChecks {
   /** The time allowed for a node to free the blocks of partitions that have migrated away. */
   private static final Duration DEFRAGMENTATION = Duration.ofMinutes(1);
 
+  /** The longest wait for nsup, the server's periodic expiration scan, to count records again. */
   private static final Duration LONGEST_NSUP_WAIT = Duration.ofMinutes(15);
 
   private CapacityChecks() {}
 
   /**
-   * Fails if the usage is unknown. It also fails if a breach is forecast shortly after a migration:
-   * the nodes may still be freeing space, so the user does not have to act yet.
+   * Fails if the usage is unknown. Shortly after a migration, the nodes may still be freeing space.
+   * If a breach is forecast in that time, the usage counts as unknown too, because the breach may
+   * disappear without any action by the user.
    */
   static List<String> checkUsageKnown(SafetyContext context, Reading<List<Assessment>> forecast) {
     // Another check reports that no node responds.
@@ -138,9 +140,10 @@ public final class CapacityChecks {
   }
 
   /**
-   * If the forecast relies on a {@link MigrationHold}, checks that every pod has the annotation
-   * that enables the hold. All pods need the annotation, because the pod that leaves begins the
-   * hold and the other pods end it.
+   * Checks that every pod has the annotation that enables a {@link MigrationHold}, if the records
+   * fit only with such a hold. During a hold, the other nodes do not copy the records of the pod
+   * that is away. All pods need the annotation, because the pod that leaves begins the hold and the
+   * other pods end it.
    */
   static List<String> checkHoldPrepared(SafetyContext context, Reading<List<Assessment>> forecast) {
     if (forecast.known().orElse(List.of()).stream().noneMatch(Assessment::isHeld)) {
@@ -191,9 +194,9 @@ public final class CapacityChecks {
   }
 
   /**
-   * Returns whether a scale-down will remove this pod and all targets. In that case, the pod does
-   * not block the disruption even if it is full. A separate check verifies that the other nodes
-   * have room for the data of a removed pod.
+   * Returns whether a scale-down will remove this pod, and also every pod that the disruption
+   * stops. In that case, the pod does not block the disruption even if it is full. A separate check
+   * verifies that the other nodes have room for the data of a removed pod.
    */
   private static boolean isLeaving(SafetyContext context, String pod) {
     List<String> surplus =

@@ -38,8 +38,9 @@ public final class DisruptionGuard {
   }
 
   /**
-   * Returns the cluster key if the cluster is stable. It stops at the first failed check. Running
-   * migrations are ignored if {@link Effect#skipsMigrations} is set in the context.
+   * Returns the cluster key if the cluster is stable. The key is an ID that changes whenever an
+   * Aerospike node joins or leaves. This method stops at the first failed check. Running migrations
+   * are ignored if {@link Effect#skipsMigrations} is set in the context.
    */
   public static Optional<String> stableKey(SafetyContext cluster) {
     Set<SafetyCheck> checks = Invariants.requiredFor(Effect.NONE);

@@ -88,7 +88,9 @@ public final class EvictionChecks {
     if (members.size() <= 1) {
       return members.stream().findFirst().flatMap(this::deletedPvcOfSingleNode);
     }
-    // Nodes that are still forming their first cluster report too few replicas.
+    // Nodes that are still forming their first cluster report too few replicas, so the checks below
+    // would fail. Such a cluster has no data yet, so only its planned replication factors are
+    // checked.
     if (context.neverFormed()) {
       return comingSingleReplicas();
     }
@@ -123,7 +125,7 @@ public final class EvictionChecks {
   /**
    * Refuses the eviction of a cluster's only pod if its PVC is being deleted, because the
    * persistent records would be lost. In all other cases that pod may be evicted, although it has
-   * the only copy. A refusal would block every drain of its Kubernetes node.
+   * the only copy. If that pod were always protected, its Kubernetes node could never be drained.
    */
   private Optional<FailedSafetyCheck> deletedPvcOfSingleNode(String pod) {
     List<Pvc> deleted = ClusterPvcs.of(context.observed()).beingDeleted(pod);
@@ -214,7 +216,8 @@ public final class EvictionChecks {
 
   /**
    * Returns whether the operator itself may be about to stop a pod. A disruption that has started
-   * does not count, because its pods are already recorded as lost.
+   * does not count, because its pods are already recorded as lost nodes, which {@link
+   * #holdEveryRecord} counts.
    */
   private boolean mayStopAnotherPod() {
     return context.operatorState().hibernation().isPresent()
@@ -222,6 +225,11 @@ public final class EvictionChecks {
             .anyMatch(entry -> entry.stage() != Disruption.Stage.STARTED);
   }
 
+  /**
+   * Returns whether the pods that are not broken together hold every record. The pods that are
+   * broken, or were lost since the cluster was last stable, must be fewer than the replicas. Also,
+   * no remaining node may lack writes. Namespaces whose loss the user accepts are not checked.
+   */
   private static boolean holdEveryRecord(SafetyContext others) {
     DisruptionState state = others.operatorState().disruption();
     Set<String> gone = new TreeSet<>(state.lostNodes().keySet());

@@ -72,21 +72,27 @@ public final class IncompleteReplicas {
     return failures;
   }
 
-  /** Returns whether emptying the targets may lose writes of a namespace without consent. */
+  /**
+   * Returns whether the targets (the pods to stop) must keep their data of this namespace. That is
+   * so if another node may lack writes, and the user has not accepted data loss.
+   */
   static boolean forbidRefill(SafetyContext context, String name) {
     return evidence(context, name).isPresent();
   }
 
   /** Returns what the user can do; empty if the disruption need not wait. */
   private static Optional<String> remedy(SafetyContext context, String name) {
-    // The pod's data is discarded in any case, so a restart cannot complete the replicas first. The
-    // disruption then waits only if the counts show missing records.
+    // A pod that is removed, or that loses this namespace in its restart, discards its data in any
+    // case. A restart then cannot complete the other replicas first, so the disruption waits only
+    // if the counts show missing records.
     if (!context.targetsReturn() || RestartDataLoss.namespaces(context).contains(name)) {
       return missingRecords(context, name) > 0
           ? Optional.of("write the records of that time again")
           : Optional.empty();
     }
-    // The restart that adds room to a full namespace does not wait. It skips the refill instead.
+    // Otherwise only a refill discards the data. A refill is a restart that empties the pod's
+    // storage on purpose. If the namespace is full, the restart that adds room does not wait. It
+    // skips the refill instead.
     boolean full =
         context.members().stream().anyMatch(has(context, name, ObservedNamespace::isFull));
     if (full
@@ -95,8 +101,9 @@ public final class IncompleteReplicas {
       return Optional.empty();
     }
 
-    // Deleted records that a crashed node has loaded are only on that node, so they also make the
-    // counts differ.
+    // If no pod is known to have run out of blocks, the record counts are the only evidence. They
+    // can also differ for another reason: a crashed node has loaded deleted records from its disk,
+    // and only that node has them.
     boolean countsOnly =
         wereOutOfBlocks(context.operatorState().disruption(), context, name).findAny().isEmpty();
     return Optional.of(
@@ -106,7 +113,8 @@ public final class IncompleteReplicas {
 
   /**
    * Returns why a node other than the targets may lack writes. The text continues a sentence that
-   * begins with the namespace's name.
+   * begins with the namespace's name. The result is empty if the user accepts data loss in this
+   * namespace.
    */
   static Optional<String> evidence(SafetyContext context, String name) {
     Optional<String> evidence = missingWrites(context, name);
@@ -122,7 +130,8 @@ public final class IncompleteReplicas {
             .map(ObservedPod::name)
             .toList();
     if (listed.isEmpty()) {
-      // A node can run out of blocks and recover while the operator is stopped.
+      // No pod is listed, but a node can run out of blocks and recover while the operator is
+      // stopped. Check the record counts instead.
       long records = NamespaceFacts.recordCounts(context).getOrDefault(name, 0L);
       long unexplained = missingRecords(context, name) - expirationNoise(context, name, records);
       return RecordCountCheck.isSignificant(unexplained, records)

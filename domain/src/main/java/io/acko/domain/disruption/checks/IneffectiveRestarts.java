@@ -20,8 +20,9 @@ import java.util.TreeMap;
 public final class IneffectiveRestarts {
 
   /**
-   * The number of restarts allowed for a pod that copied another version of the ConfigMap. The pod
-   * may just have raced with an update of the ConfigMap, so a retry can help (ADR 0021).
+   * The number of restarts allowed for a pod that runs the wrong configuration file. A pod copies
+   * that file from the ConfigMap when it starts. If the ConfigMap was being updated at that moment,
+   * the pod may have copied another version, so a retry can help (ADR 0021).
    */
   private static final int MAX_FOR_COPIED_FILE = 3;
 
@@ -32,6 +33,8 @@ public final class IneffectiveRestarts {
    * to date or the pod template changes.
    */
   public static DisruptionState track(DisruptionState state, SafetyContext context) {
+    // Maps the UID of each new, outdated pod to the pod's name. A name therefore occurs once for
+    // each restart that had no effect.
     TreeMap<String, String> all = new TreeMap<>(state.ineffectiveRestarts());
     all.values().removeIf(name -> isResolved(context, name));
     state.journal().active().stream()
@@ -83,8 +86,14 @@ public final class IneffectiveRestarts {
   }
 
   /**
-   * Returns whether the earlier restarts of this pod can be forgotten. The file that a pod has
-   * copied is known only once its server has started.
+   * Returns whether the earlier restarts of this pod can be forgotten. That is so in three cases:
+   *
+   * <ul>
+   *   <li>The pod no longer belongs to a rack.
+   *   <li>The pod template has changed since the pod was created.
+   *   <li>The pod is up to date, and its server has started. Before that start, it is unknown which
+   *       configuration file the pod has copied.
+   * </ul>
    */
   private static boolean isResolved(SafetyContext context, String name) {
     return context.topology().forPod(name).isEmpty()
