@@ -6,8 +6,8 @@ package io.acko.domain.api;
  * must never change.
  *
  * <p>The Java code takes its keys from this list, and a test compares the shell scripts with it.
- * The reference page and {@code acko explain} show its texts. Keys that Kubernetes or other tools
- * set on their own are not listed.
+ * The reference page and {@code acko explain} show the description of each key. Keys that
+ * Kubernetes or other tools set on their own are not listed.
  */
 public enum PersistedKey {
   ACCESS_ADDRESS(
@@ -614,7 +614,7 @@ public enum PersistedKey {
       "Records that the backup with this ID was confirmed. The backup in this directory is "
           + "that backup, or continues it.");
 
-  /** What a key names. */
+  /** The kinds of key. A {@code STORE_FILE} is a file in the place where backups are stored. */
   public enum Kind {
     ANNOTATION,
     LABEL,

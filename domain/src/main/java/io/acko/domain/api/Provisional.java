@@ -6,11 +6,12 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a type or method that code outside this project may use, but that may change in any
- * release. Its signatures contain the operator's model of a cluster, which grows with each safety
- * check.
+ * release. Such code exposes the operator's model of a cluster, and that model grows with each new
+ * safety check.
  *
- * <p>On a type that is partly {@link PublicApi}, it marks further members. On a method of a
- * supported type, it excludes that method from the support.
+ * <p>A type can have both this annotation and {@link PublicApi}. The members in {@link
+ * PublicApi#only} are then supported, and this annotation marks additional members as provisional.
+ * If a single method of a supported type has this annotation, only that method is provisional.
  */
 @Documented
 @Target({ElementType.TYPE, ElementType.METHOD})

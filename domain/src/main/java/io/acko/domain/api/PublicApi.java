@@ -12,7 +12,8 @@ import java.lang.annotation.Target;
  * <p>A patch release does not break this API. Before 1.0 a minor release may, and the changelog
  * then says so. A minor release may also add enum constants and subtypes of sealed types.
  *
- * <p>The page <a href="class-use/PublicApi.html">Use</a> lists the marked types of the domain.
+ * <p>The generated Javadoc has a <a href="class-use/PublicApi.html">list of the marked types</a> in
+ * the domain module.
  */
 @Documented
 @Target(ElementType.TYPE)

@@ -75,7 +75,7 @@ public record BackupObservation(
         .findAny();
   }
 
-  /** Returns the present time with the precision of a status. */
+  /** Returns the present time in whole seconds, as a status stores it. */
   Instant statusTime() {
     return now.truncatedTo(ChronoUnit.SECONDS);
   }

@@ -106,6 +106,7 @@ public final class BackupPlanner {
         : Optional.empty();
   }
 
+  /** Returns the status of a backup or restore; empty for a schedule. */
   static Optional<BackupStatus> transferStatus(BackupResource resource) {
     return switch (resource) {
       case BackupResource.Backup backup -> Optional.of(backup.status());

@@ -70,8 +70,9 @@ final class BackupPolicy {
   }
 
   /**
-   * Waits for an unfinished restore, or for another running backup. A backup of a partly restored
-   * cluster would become the newest backup, and replace a good backup.
+   * Returns a waiting state if a restore into the cluster is unfinished, or if another backup is
+   * running; empty otherwise. A backup of a partly restored cluster would lack records, but it
+   * would become the newest backup and replace a good one.
    */
   private Optional<JobProgress> otherTransfer(ObservedCluster cluster) {
     return observed
@@ -117,10 +118,18 @@ final class BackupPolicy {
         List.copyOf(cluster.spec().lifecycle().cacheNamespaces()));
   }
 
+  /**
+   * Returns the time since which the cluster has reported no loss of records. If the cluster's
+   * status has no such time, returns the present time.
+   */
   private Instant noLossSince(ClusterResource cluster) {
     return cluster.status().milestones().noLossSince().orElse(observed.statusTime());
   }
 
+  /**
+   * Returns the newest completed restore of a whole backup into this cluster. A restore does not
+   * count if it started before the cluster last lost records.
+   */
   private Optional<BackupHistory.Restore> lastRestore(ClusterResource cluster) {
     Function<BackupStatus, Instant> start = status -> status.startTime().orElse(Instant.MIN);
     return observed

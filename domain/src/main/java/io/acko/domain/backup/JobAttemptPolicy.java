@@ -60,7 +60,10 @@ final class JobAttemptPolicy {
   /** Annotation of a Job: a JSON object that identifies the attempt that the Job runs. */
   static final String ATTEMPT = PersistedKey.ATTEMPT.key();
 
-  /** The note on a restore's Job that says whether an earlier attempt may have written records. */
+  /**
+   * The key in the {@link #ATTEMPT} annotation of a restore's Job. Its value is true if an earlier
+   * attempt may have written records.
+   */
   static final String REPEATED = "repeated";
 
   private static final String ATTEMPT_FAILED = "AttemptFailed";
@@ -71,6 +74,11 @@ final class JobAttemptPolicy {
   private static final Duration MIN_POLL = Duration.ofSeconds(1);
 
   private static final Duration MAX_POLL = Duration.ofSeconds(15);
+
+  /**
+   * The polling interval is the age of the Job divided by this number: a Job that is 100 seconds
+   * old is polled again after 5 seconds. If there is no Job, the age of the resource is used.
+   */
   private static final int POLLS_PER_AGE = 20;
 
   /**
@@ -92,7 +100,10 @@ final class JobAttemptPolicy {
   private final String operatorImage;
   private final BackupMetadata owner;
   private final String name;
+
+  /** The attempts that the status of the resource has recorded so far. */
   private final JobAttempts stored;
+
   private final CircuitBreakerDecision permit;
 
   JobAttemptPolicy(BackupObservation observed, CircuitBreakerConfig config, String operatorImage) {
@@ -106,12 +117,15 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * Returns whether the circuit breaker permits an attempt. A change of the breaker's input allows
-   * a new attempt.
+   * Returns whether the circuit breaker permits an attempt. The breaker remembers the input with
+   * which the attempts failed, and allows a new attempt when that input changes. Here the input is
+   * the UID and the generation of the resource.
    *
-   * <p>The operator version is not part of that input, because users do not expect a failed backup
-   * or restore to run after an upgrade. For a schedule, the newest backup is part of the input, so
-   * each new backup gives a failed retention another try.
+   * <p>The operator version is not part of the input, because users do not expect a failed backup
+   * or restore to run after an upgrade.
+   *
+   * <p>The Jobs of a schedule delete old backups (retention). For a schedule, the input also
+   * contains the newest backup, so a failed retention is tried again after each new backup.
    */
   private static CircuitBreakerDecision permit(
       BackupObservation observed, CircuitBreaker breaker, CircuitBreakerConfig config) {
@@ -140,7 +154,10 @@ final class JobAttemptPolicy {
             .isPresent();
   }
 
-  /** Returns why the failures that this breaker has recorded are not retried. */
+  /**
+   * Returns why the operator stops retrying; empty if the retries continue, or if the breaker has
+   * recorded no failure.
+   */
   private Optional<String> reasonToStop(CircuitBreaker breaker) {
     if (breaker.isClean()) {
       return Optional.empty();
@@ -201,8 +218,10 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * Returns the progress when no attempt starts. It uses the stored breaker, so that the breaker
-   * does not become half-open for a trial attempt that is never made.
+   * Returns the progress when the breaker denies an attempt, or when the retries have stopped.
+   *
+   * <p>The breaker in {@code permit} may already be half-open, because a trial attempt is due. No
+   * trial is made here, so this method uses the breaker from the stored status instead.
    */
   private JobProgress withoutAttempt() {
     JobProgress progress = backOff(stored.breaker());
@@ -272,8 +291,9 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * Returns whether the active attempt is known to have restored no record: its Job was refused, an
-   * earlier container failed, or the pod cannot start.
+   * Returns whether the active attempt is known to have restored no record: its Job was refused, a
+   * container failed before the container that restores the records could run, or the pod cannot
+   * start.
    */
   private boolean hasNotStarted() {
     Optional<Failure> rejection = observed.rejectionOf(BackupWrite.CreateJob.class);
@@ -288,8 +308,8 @@ final class JobAttemptPolicy {
     if (!pods.isEmpty()) {
       return pods.stream().allMatch(JobResults::hasNotStarted);
     }
-    // The FailedCreate event alone is no proof. It also remains if a pod was created later, has run
-    // and was deleted.
+    // A FailedCreate event alone does not prove that no pod has run. The Job may have created a
+    // pod later, which ran and was deleted. So the Job's status must also count no pod.
     return observed.job().warning().filter(one -> one.reason().equals("FailedCreate")).isPresent()
         && !JobResults.hasCountedPod(job.get());
   }
@@ -299,8 +319,8 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * Returns the notes that {@link #start} has put into the Job's annotation. If the creation of the
-   * Job has just failed, they are read from the manifest that was sent.
+   * Returns the values that {@link #start} has put into the Job's {@link #ATTEMPT} annotation. If
+   * the creation of the Job has just failed, they are read from the manifest that was sent.
    */
   JsonObject notes() {
     return observed
@@ -559,7 +579,11 @@ final class JobAttemptPolicy {
             ForceRetryAnnotation.ANNOTATION);
   }
 
-  /** Deletes a Job that could still read or write, although its attempt has failed. */
+  /**
+   * Deletes the Job of a failed attempt, because the Job could still read or write. The exception
+   * is a Job whose pods exist and have all ended. That Job is kept, so that the user can read its
+   * log.
+   */
   private List<BackupWrite> cleanUp() {
     List<JsonObject> pods = observed.job().pods();
     return !pods.isEmpty() && pods.stream().allMatch(JobAttemptPolicy::hasEnded)
@@ -578,9 +602,12 @@ final class JobAttemptPolicy {
   }
 
   /**
-   * Returns the record of attempts for a status that has no active Job. If a Job exists that the
-   * status has not counted, the status is stale or was lost. Counting that Job forces a status
-   * write. With a stale status the write fails, and the Job is not deleted by mistake.
+   * Returns the attempts for a status that has no active Job.
+   *
+   * <p>An existing Job can have a higher attempt number than the status. The operator has then read
+   * a stale status, or the status was lost. The result takes the Job's number, so the status
+   * changes and must be written before the Job is deleted. If the status was stale, that write
+   * fails, and the Job is not deleted by mistake.
    */
   private JobAttempts idle(CircuitBreaker breaker) {
     return attempts(Math.max(stored.count(), number()), Optional.empty(), breaker);
@@ -590,6 +617,7 @@ final class JobAttemptPolicy {
     return new JobAttempts(count, job, breaker.isClean() ? breaker.succeeded().next() : breaker);
   }
 
+  /** Returns the attempt number in the Job's annotation; 0 if there is none. */
   private int number() {
     return notes().integer("number").orElse(0);
   }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What one reconcile has decided about the Jobs of a resource.
+ * What one reconcile has decided about the Jobs of a backup, restore or schedule.
  *
  * @param writes the writes that may run only after the status has been stored
  */
@@ -69,8 +69,8 @@ record JobProgress(
   }
 
   /**
-   * Returns the conditions Ready, Reconciling and Stalled (the kstatus convention). A condition
-   * keeps its transition time until its status changes.
+   * Returns the conditions Ready, Reconciling and Stalled (the kstatus convention). Exactly one of
+   * them is true. A condition keeps its transition time until its status changes.
    */
   List<Condition> conditions(List<Condition> before, BackupObservation observed) {
     return Stream.of(ConditionType.READY, ConditionType.RECONCILING, ConditionType.STALLED)

@@ -68,6 +68,7 @@ final class StorageChangeRules {
    * @param before the spec with which the rack's volumes were written
    */
   private record Change(ClusterSpec before, ValidationInput after, Rack rack) {
+    /** Returns the storage of each Aerospike namespace before the change. */
     List<NamespaceStorage> then() {
       return NamespaceStorage.of(before, rack, after.names());
     }
@@ -76,6 +77,7 @@ final class StorageChangeRules {
       return NamespaceStorage.of(after.cluster(), successor(), after.names());
     }
 
+    /** Returns this rack as the new spec defines it, or the old rack if the new spec lacks it. */
     Rack successor() {
       return after.cluster().rackOr(rack);
     }
@@ -85,6 +87,10 @@ final class StorageChangeRules {
       return now().stream().filter(one -> one.name().equals(old.name()));
     }
 
+    /**
+     * Returns whether moving the metadata directory is an error instead of a warning. It is an
+     * error if the cluster has only one pod, unless the user has accepted the loss.
+     */
     boolean losesMetadata() {
       return before.size() == 1 && !after.cluster().skipWorkDirValidate();
     }

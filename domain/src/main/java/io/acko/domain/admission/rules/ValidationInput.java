@@ -15,9 +15,10 @@ import java.util.stream.Stream;
 /**
  * The input of the validation rules: one state of a resource, and the state that it replaces.
  *
- * @param object the whole object
+ * @param object the whole resource as JSON, without the template's values
  * @param effective the object with the template's values in its unset fields
- * @param cluster the typed effective spec; empty if the resource is not a cluster
+ * @param cluster the parsed spec of {@code effective}; an empty spec if the resource is not a
+ *     cluster
  * @param template the result of looking up the referenced template
  * @param configuration the parsed Aerospike configuration of each rack
  * @param configFindings the findings for these configurations

@@ -15,9 +15,10 @@ import java.util.stream.Stream;
 /**
  * A validation rule.
  *
+ * @param text the rule's ID, severity and messages
  * @param kinds the kinds of resource that the rule applies to
- * @param check the function that returns the findings. It accepts any document. If another rule
- *     rejects a document as malformed, the function reports nothing
+ * @param check the function that returns the findings. It must not fail on a malformed resource. It
+ *     reports nothing about input that another rule rejects as malformed
  */
 public record ValidationRule(
     RuleDescriptor text,

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Parses {@code aerospike.conf} as the server does (8.1.2): line by line, with LF or CRLF, {@code
- * #} comments, and the opening brace on the line of the block's name.
+ * Parses {@code aerospike.conf} as the server does (server 8.1.2): line by line, with LF or CRLF,
+ * {@code #} comments, and the opening brace on the line of the block's name.
  */
 public final class ConfParser {
   private static final Pattern LINE_END = Pattern.compile("\r?\n");

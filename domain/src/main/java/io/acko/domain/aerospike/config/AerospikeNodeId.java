@@ -9,9 +9,11 @@ import java.util.List;
  * The stable Aerospike node id of a pod, derived from its rack and ordinal.
  *
  * <p>By default the server derives its id from the MAC address, so a recreated pod would be a new
- * node and all its partitions would migrate. The prefix {@code AC} makes the id non-zero. The
- * prefix also avoids collisions with ids that the server generates. The top 16 bits of a generated
- * id are a port number of at least 1024 (8.1.2).
+ * node and all its partitions would migrate.
+ *
+ * <p>The id starts with the hex digits {@code AC}, so it is never zero. It also never equals an id
+ * that the server generates. The top 16 bits of a generated id are a port number of at least 1024
+ * (server 8.1.2), whereas here they are 0x00AC, which is 172.
  */
 public record AerospikeNodeId(int rack, int ordinal) {
 

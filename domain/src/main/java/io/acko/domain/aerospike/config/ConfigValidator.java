@@ -71,7 +71,10 @@ public record ConfigValidator(ClusterSpec spec, List<ConfigValidationResult> res
   /**
    * Returns whether a path belongs to the rack's configuration rather than the cluster's. The rack
    * overrides the cluster. So the path belongs to the rack if the rack's configuration contains at
-   * least as many leading segments of the path as the cluster's configuration.
+   * least as many leading segments of the path as the cluster's configuration, and at least one.
+   *
+   * <p>For example, {@code service.proto-fd-max} belongs to the cluster if the cluster sets it and
+   * the rack sets only other parameters of {@code service}.
    */
   private static boolean isSetByRack(JsonObject rack, JsonObject cluster, String path) {
     FieldPath at = FieldPath.parse(path);

@@ -54,9 +54,21 @@ public final class PairedNodeIds {
   }
 
   /**
-   * Returns N such that the fullest of these nodes holds 1/N of the data, counting all replicas.
-   * The data is uneven when a node lacks its partner, because only one node of each other pair then
-   * takes over replicas.
+   * Returns the number by which to divide the total data, including all replicas, to get the data
+   * on the fullest of these Aerospike nodes.
+   *
+   * <p>The result is the number of nodes if the data is spread evenly. That is so in each of these
+   * cases:
+   *
+   * <ul>
+   *   <li>No nodes are paired.
+   *   <li>All nodes are paired, and there are two replicas.
+   *   <li>There are no more nodes than replicas.
+   * </ul>
+   *
+   * <p>Otherwise the result is one less. For example, when a node lacks its partner, only one node
+   * of each other pair takes over replicas. With two replicas on one pair and one single node, the
+   * result is therefore 2.
    */
   public static int shares(List<Reading<String>> nodeIds, int replicas) {
     List<Long> hashes =
@@ -72,10 +84,14 @@ public final class PairedNodeIds {
   /**
    * Returns the ID of one pod. It is derived from both pods of the pair, so that no change of the
    * racks gives the ID of a running pod to another pod.
+   *
+   * @param slot the pod's position in the order in which a scale-up adds pods. Slots 0 and 1 form a
+   *     pair, then slots 2 and 3, and so on
    */
   private static String id(int slot, List<Integer> racks) {
-    // In each pair, the pod with one particular ID always holds the master replicas. With an even
-    // number of racks, this ID must alternate between the racks.
+    // Of the two IDs of a pair, the same one always gets the master replicas. With an even number
+    // of racks, the same two racks are always paired. They take turns in getting the first ID, so
+    // that one of them does not hold all their master replicas.
     int pair = slot / 2;
     int first = 2 * pair + (racks.size() % 2 == 0 ? 2 * pair / racks.size() % 2 : 0);
     long id = Long.parseUnsignedLong(JsonDigest.of(pod(first, racks) + pod(first ^ 1, racks)), 16);

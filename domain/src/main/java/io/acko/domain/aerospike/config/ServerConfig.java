@@ -45,8 +45,8 @@ public record ServerConfig(Optional<JsonObject> document) {
   private static final int MAX_SEEDS = 8;
 
   /**
-   * The bit limit for a value in milliseconds. It is enough for 600000, the longest heartbeat
-   * interval that the server accepts.
+   * A value in milliseconds is ignored if it needs more bits than this. The limit is enough for
+   * 600000, the longest heartbeat interval that the server accepts.
    */
   private static final int MAX_MILLIS_BITS = 20;
 
@@ -69,12 +69,12 @@ public record ServerConfig(Optional<JsonObject> document) {
 
   /**
    * Returns the configuration hash. It equals the hash that the Go operator computes, so that
-   * running pods keep their annotation. Addresses and mesh seeds are excluded, so scaling restarts
-   * no pod.
+   * running pods keep their annotation. The addresses and mesh seeds that the operator adds are
+   * excluded, so scaling restarts no pod.
    *
    * <p>If the operator calculates {@code min-cluster-size} for the cluster, this setting is
-   * excluded too. The user edits the setting to end an outage, and this edit must not restart any
-   * pod.
+   * excluded too. Such a cluster stops serving while too few Aerospike nodes run. The user can edit
+   * the setting to end that outage, and this edit must not restart any pod.
    */
   public String hash(ObjectNames names) {
     return document
@@ -91,9 +91,11 @@ public record ServerConfig(Optional<JsonObject> document) {
   }
 
   /**
-   * Returns the configured number of a port, for containers and Services. To reach a server, the
-   * operator reads the port number from the pod. The Go operator's pods always declare 3000 (F120
-   * in known-faults.md).
+   * Returns the configured number of a port, for containers and Services.
+   *
+   * <p>To connect to a running server, the operator instead uses the number that the pod declares.
+   * The two can differ: the Go operator's pods always declare the default ports (F120 in
+   * known-faults.md).
    */
   public int number(ServerPort port) {
     return networkNumber(port.text(), "port", Short.SIZE).orElse(port.number());
@@ -167,7 +169,11 @@ public record ServerConfig(Optional<JsonObject> document) {
     return networkNumber(section, name, MAX_MILLIS_BITS).map(Duration::ofMillis);
   }
 
-  /** Parses as the server does: {@code 3K} is 3072, and the last of several values wins. */
+  /**
+   * Reads a number from a subsection of {@code network} as the server does: {@code 3K} is 3072, and
+   * the last of several values is used. The result is empty if the number is missing, is malformed
+   * or needs more than {@code bits} bits.
+   */
   private Optional<Integer> networkNumber(String section, String name, int bits) {
     return network()
         .at(section, name)

@@ -55,8 +55,9 @@ record ChangeClassifier(ParameterTable table, FlattenedConfig before, FlattenedC
     if (!parameter.isDynamic(isBacked(key.section()))) {
       return change(key, ChangeImpact.RESTART, "the parameter is static");
     }
-    // set-config accepts some values with which the server cannot start. So this value must first
-    // be tested in a separate pod, the preflight pod.
+    // The table may reject a value that a newer server accepts. Trying it with set-config is
+    // unsafe, because set-config accepts some values with which the server cannot start. The change
+    // therefore counts as a restart, so that a separate pod (the preflight pod) can test it first.
     if (table.mayLackValuesOf(parameter)
         && after
             .value(key)
@@ -102,6 +103,7 @@ record ChangeClassifier(ParameterTable table, FlattenedConfig before, FlattenedC
                     .map(text -> String.join(" ", parameter.type().canonical(List.of(text)))));
   }
 
+  /** Returns whether a storage engine has files in both configurations, or devices in both. */
   private boolean isBacked(SectionPath sectionPath) {
     return List.of("file", "device").stream()
         .map(name -> new ParameterKey(sectionPath, name))
@@ -125,8 +127,8 @@ record ChangeClassifier(ParameterTable table, FlattenedConfig before, FlattenedC
   }
 
   /**
-   * Builds the {@code set-config} command for a parameter (8.1.2); empty if the value or a name
-   * contains a separator of the info protocol.
+   * Builds the {@code set-config} command for a parameter (server 8.1.2); empty if the value or a
+   * name contains a separator of the info protocol.
    */
   private static Optional<SetConfigCommand> command(ParameterKey key, String value) {
     // set-config takes one word, whereas a line of the file can have none or several.

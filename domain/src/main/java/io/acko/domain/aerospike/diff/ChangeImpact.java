@@ -23,7 +23,8 @@ public enum ChangeImpact {
   FORBIDDEN;
 
   /**
-   * Returns the impact of changing a parameter. Some specific values have a higher impact.
+   * Returns the impact of changing a parameter. {@code ChangeClassifier} raises the impact for some
+   * values, such as a smaller {@code filesize}.
    *
    * @param backed whether the namespace's memory is backed by files or devices
    */

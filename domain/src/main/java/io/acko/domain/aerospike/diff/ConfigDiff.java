@@ -139,6 +139,11 @@ public final class ConfigDiff {
     }
   }
 
+  /**
+   * Returns the changes of single parameters outside the logging section.
+   *
+   * @param reported the sections whose change is already reported as a whole. They are skipped
+   */
   private List<Ranked> lines(Set<SectionPath> reported) {
     Set<ParameterKey> lines = new LinkedHashSet<>(before.values().keySet());
     lines.addAll(after.values().keySet());

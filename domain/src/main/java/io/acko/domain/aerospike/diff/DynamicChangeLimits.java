@@ -3,7 +3,10 @@ package io.acko.domain.aerospike.diff;
 import java.util.List;
 import java.util.Optional;
 
-/** Values that are valid in {@code aerospike.conf} but that {@code set-config} rejects (8.1.2). */
+/**
+ * Values that are valid in {@code aerospike.conf} but that {@code set-config} rejects (server
+ * 8.1.2).
+ */
 final class DynamicChangeLimits {
   /** The name prefix of the parameters that enable benchmark histograms. */
   static final String BENCHMARKS = "enable-benchmarks-";

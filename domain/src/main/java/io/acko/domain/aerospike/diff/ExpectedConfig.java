@@ -36,6 +36,8 @@ public final class ExpectedConfig {
   private final ParameterTable table;
   private final List<ConfigParameter> dynamic;
   private final Map<String, List<Value>> bySection = new TreeMap<>();
+
+  /** The expected values of an Aerospike set that the configuration file does not mention. */
   private final List<Value> ofUnlistedSet;
 
   /**
@@ -73,11 +75,13 @@ public final class ExpectedConfig {
    */
   public List<String> differences(RunningConfig running) {
     List<String> differences = new ArrayList<>();
+    // While migrations are sped up or held, their settings differ from the file on purpose.
     List<String> temporary =
         MigrationRequest.in(running).isPresent() || MigrationRequest.isHeld(running)
             ? MigrationRequest.PARAMETERS
             : List.of();
     for (String section : running.sections().keySet()) {
+      // Only the path of an Aerospike set has two slashes: namespace/NAME/SET.
       boolean isSet = section.indexOf('/') != section.lastIndexOf('/');
       for (Value expected : bySection.getOrDefault(section, isSet ? ofUnlistedSet : List.of())) {
         String actual = running.text(section, expected.key()).orElse(expected.text());
@@ -112,7 +116,8 @@ public final class ExpectedConfig {
         continue;
       }
       ParameterKey key = new ParameterKey(path, parameter.name());
-      // A newer server may have other defaults, and clients can create the index of a set.
+      // The default is not expected in two cases. A server that is newer than every table may have
+      // other defaults. And enable-index changes when a client creates the index of a set.
       boolean hasKnownDefault = !table.isOutdated() && !parameter.name().equals("enable-index");
       if (config.has(key) || hasKnownDefault) {
         ChangeClassifier.effective(config, key, parameter)

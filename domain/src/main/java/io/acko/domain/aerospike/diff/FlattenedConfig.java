@@ -47,7 +47,8 @@ record FlattenedConfig(Map<ParameterKey, List<String>> values, Set<SectionPath> 
   private void open(SectionPath sectionPath, ConfBlock block, ParameterTable table) {
     SectionPath inner = sectionPath.inside(block, table);
     sections.add(inner);
-    // The server may reject an unknown section even if it is empty, so it counts as a value.
+    // The server may reject an unknown section even if it is empty. Such a section is stored like
+    // a parameter, so that a comparison of two configurations notices it.
     if (block.items().isEmpty() && table.section(sectionPath.context(), block.name()).isEmpty()) {
       put(new ParameterKey(sectionPath, block.name()), Optional.empty(), block.label());
     }

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 
 /**
  * Compares logging sections. Log levels change dynamically with {@code log-set}, which identifies a
- * sink by its position in the file. Any other change requires a restart (8.1.2).
+ * sink by its position in the file. Any other change requires a restart (server 8.1.2).
  */
 final class LogConfigDiff {
   private static final String CONTEXT = "context";

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param path the sections and the parameter, such as {@code namespace test > default-ttl}
  * @param before the old value in canonical form; empty if it was not set
  * @param after the new value in canonical form; empty if it is not set
- * @param reason the reason for the impact, as a clause for messages
+ * @param reason why the change has this impact, such as "the parameter is static"
  * @param commands the commands for each server, in order; empty unless the change is dynamic
  * @param requiresAllNodes whether all servers must apply the change before any server starts with
  *     the new configuration file

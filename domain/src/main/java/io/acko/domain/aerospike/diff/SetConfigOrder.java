@@ -5,14 +5,19 @@ import java.util.Optional;
 
 /**
  * Orders {@code set-config} commands that depend on each other. The server rejects a default-ttl
- * while nsup-period is 0. It also rejects a connect-timeout-ms above interval x timeout / 3
- * (8.1.2).
+ * while nsup-period is 0. It also rejects a connect-timeout-ms above interval x timeout / 3 (server
+ * 8.1.2).
  */
 enum SetConfigOrder {
   /** The command relaxes a constraint for later commands. */
   FIRST,
+  /** Raises the heartbeat interval or timeout, which allows a higher connect-timeout-ms. */
   EARLY,
   ANY,
+  /**
+   * Lowers the heartbeat interval or timeout. If the other value is raised, that must happen first,
+   * so that their product is never too small.
+   */
   LATE,
   /** The command tightens a constraint, so it must follow the other commands. */
   LAST;
@@ -31,6 +36,7 @@ enum SetConfigOrder {
     };
   }
 
+  /** Returns whether the value increases. {@code absent} is the default of an unset value. */
   private static boolean grows(Optional<String> before, Optional<String> after, String absent) {
     return number(after.orElse(absent)).compareTo(number(before.orElse(absent))) > 0;
   }

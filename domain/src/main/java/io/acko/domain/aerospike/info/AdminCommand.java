@@ -8,8 +8,8 @@ import java.util.List;
 public sealed interface AdminCommand {
 
   /**
-   * Makes a node leave its cluster and rejoin it within two seconds. The node keeps its records and
-   * its partition map meanwhile, and no setting changes (server 8.1.2).
+   * Makes an Aerospike node leave its cluster and rejoin it within two seconds. The node keeps its
+   * records and its partition map meanwhile, and no setting changes (server 8.1.2).
    */
   static AdminCommand resetHeartbeat() {
     return new SetConfig(

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** One index in the answer to {@code sindex-list:b64=true}. */
+/**
+ * The definition of one secondary index, from the server's response to {@code
+ * sindex-list:b64=true}.
+ */
 public final class IndexDefinition {
   /** Older servers take the bin and its type only together, as {@code indexdata}. */
   private static final ServerVersion SEPARATE_TYPE_SINCE = new ServerVersion(8, 1, 0);

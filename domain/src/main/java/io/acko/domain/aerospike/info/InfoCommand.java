@@ -65,7 +65,7 @@ public final class InfoCommand<T> {
     return text.text();
   }
 
-  /** Recognizes the error formats of info responses (8.1.2). */
+  /** Recognizes the error formats of info responses (server 8.1.2). */
   private static <T> Optional<Rejected<T>> readError(String raw) {
     if (!raw.regionMatches(true, 0, "ERROR", 0, 5) && !raw.regionMatches(true, 0, "FAIL", 0, 4)) {
       return unmarked(raw).map(code -> new Rejected<>(code, raw));

@@ -55,6 +55,7 @@ public final class InfoCommands {
   public static final InfoCommand<OkResponse> RECLUSTER =
       new InfoCommand<>(InfoText.of("recluster:"), InfoValueParser::ok);
 
+  /** Matches a set whose time of truncation ({@code truncate_lut}) is not 0. */
   private static final Pattern TRUNCATED = Pattern.compile(":truncate_lut=[1-9]");
 
   /**
@@ -67,9 +68,12 @@ public final class InfoCommands {
   private InfoCommands() {}
 
   /**
-   * Returns the command that counts the records in the last TTL histogram of a namespace. The count
-   * is 0 if any record had a TTL. The server builds the histogram at its start and once per {@code
-   * nsup-hist-period}, unless the namespace is empty (8.1.2).
+   * Returns the command that checks whether a namespace has only records without a TTL, according
+   * to the server's last TTL histogram. If so, the result is the number of these records. If any
+   * record had a TTL, the result is 0.
+   *
+   * <p>The server builds the histogram at its start and once per {@code nsup-hist-period}, unless
+   * the namespace is empty (server 8.1.2).
    */
   public static InfoCommand<Long> histogramWithoutTtls(String namespace) {
     return new InfoCommand<>(
@@ -132,7 +136,10 @@ public final class InfoCommands {
         InfoValueParser::ok);
   }
 
-  /** Returns the command that reads a context. Log levels are returned in lowercase. */
+  /**
+   * Returns the command that reads one part of the running configuration. Log levels are returned
+   * in lowercase.
+   */
   public static InfoCommand<InfoFields> getConfig(GetConfigContext context) {
     return switch (context) {
       case GetConfigContext.Service _ -> fields(InfoText.of("get-config:context=service"));
@@ -163,8 +170,9 @@ public final class InfoCommands {
    * Returns the command that reads which partitions have a replica on this Aerospike node. The
    * result has one bit per partition.
    *
-   * <p>For each namespace, the server responds with {@code NAME:REGIME,COUNT}, followed by one
-   * base64 bitmap per replica rank.
+   * <p>For each namespace, the server responds with {@code NAME:REGIME,COUNT}, followed by base64
+   * bitmaps: one for the partitions whose first replica the node holds, one for the second replica,
+   * and so on.
    */
   public static InfoCommand<BigInteger> replicas(String namespace) {
     return new InfoCommand<>(

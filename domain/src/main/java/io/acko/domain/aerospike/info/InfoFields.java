@@ -111,10 +111,16 @@ public final class InfoFields {
     return key.isEmpty() ? 0 : ofKey(key, first[bucket(key, 0, key.length())]);
   }
 
+  /**
+   * Returns the next field with this key after {@code field}, counted from 1; 0 if there is none.
+   */
   private int after(int field, String key) {
     return ofKey(key, next[field - 1]);
   }
 
+  /**
+   * Searches a hash bucket for the key, starting at the field {@code from}; 0 if it is not found.
+   */
   private int ofKey(String key, int from) {
     int field = from;
     while (field > 0 && !isAt(3 * field - 3, key)) {

@@ -10,8 +10,9 @@ import java.util.function.UnaryOperator;
 public record InfoRequest(List<InfoCommand<?>> commands) {
 
   /**
-   * The length limit of a response. It is enough for the statistics of 128 devices. Only the list
-   * of sets can be longer, because each set takes 250 bytes.
+   * The maximum length of the response to one command. It is enough for the statistics of 128
+   * devices. The limit does not apply to the {@code sets} command, whose response grows by 250
+   * bytes with each Aerospike set.
    */
   private static final int MAX_RESPONSE_LENGTH = 128 * 1024;
 

@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  *
  * <p>The protocol has no escaping. A line break starts another command, and {@code ;} starts
  * another parameter. Within a value, {@code :} and {@code =} have no meaning. If a parameter occurs
- * twice, the server uses the first value (8.1.2).
+ * twice, the server uses the first value (server 8.1.2).
  *
  * <p>A value with a separator makes the command invalid, and an invalid command is never sent. No
  * exception is thrown, because the value may come from a server, and a bad value must not abort a

@@ -23,7 +23,10 @@ public record MigrationRequest(int value) {
   /** The lowest reserved value. */
   public static final int FIRST_VALUE = 161;
 
-  /** A request for a hold is this value plus the size of the complete cluster. */
+  /**
+   * A request for a hold is this value plus the size of the complete cluster. For example, 173
+   * holds migrations until the cluster has three Aerospike nodes again.
+   */
   public static final int HOLD_BASE = 170;
 
   /** The highest reserved value. A cluster of the Community Edition has at most eight nodes. */
@@ -33,8 +36,8 @@ public record MigrationRequest(int value) {
   public static final MigrationRequest RESTORE = new MigrationRequest(FIRST_VALUE);
 
   /**
-   * Requests three migration threads and no {@code migrate-sleep}. Counting from the value of
-   * {@link #RESTORE}, each increase by 1 adds a thread.
+   * Requests three migration threads and no {@code migrate-sleep}. In a request for more speed, the
+   * value is 160 plus the number of threads.
    */
   public static final MigrationRequest FASTER = new MigrationRequest(163);
 

@@ -4,9 +4,9 @@ import io.acko.domain.spec.RelativePath;
 
 /**
  * Decides which names of Aerospike namespaces the operator can use. The server accepts any valid
- * token of its configuration file as a name (8.1.2). The operator is stricter, because the name
- * also becomes a value in info commands, a directory of a backup and a word in the variables of a
- * Job.
+ * token of its configuration file as a name (server 8.1.2). The operator is stricter, because the
+ * name also becomes a value in info commands, a directory of a backup and a word in the variables
+ * of a Job.
  */
 public final class NamespaceName {
   private NamespaceName() {}

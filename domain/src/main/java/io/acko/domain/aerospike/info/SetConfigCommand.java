@@ -6,7 +6,7 @@ import io.acko.domain.api.Provisional;
  * An info command that changes one value on a running server, until the server restarts.
  *
  * <p>Each command has only one parameter. If a command had several parameters, the server would
- * apply only one of them and still respond {@code ok} (8.1.2).
+ * apply only one of them and still respond {@code ok} (server 8.1.2).
  */
 @Provisional(only = "text")
 public record SetConfigCommand(InfoText command) {

@@ -30,6 +30,7 @@ public final class ConfNumberParser {
         .map(number -> number.multiply(BigInteger.valueOf(letter < 0 ? 1 : SECONDS[letter])));
   }
 
+  /** Returns the position in {@code letters} of the text's unit letter; -1 if it has none. */
   private static int letter(String text, String letters) {
     if (text.isEmpty()) {
       return -1;

@@ -30,7 +30,10 @@ public record ConfigParameter(
     flags = Set.copyOf(flags);
   }
 
-  /** Returns a static, repeatable parameter for a name that is not in the table. */
+  /**
+   * Returns a definition for a name that is not in the table. The parameter may occur several
+   * times, and changing it requires a restart.
+   */
   public static ConfigParameter unknown(String context, String name) {
     return new ConfigParameter(
         context,

@@ -40,12 +40,18 @@ public record ConfigSectionDefinition(
   /** The server ignores the whole section. */
   public record Ignored() implements Kind {}
 
-  /** Returns the context of the section's contents. */
+  /**
+   * Returns the path under which the table lists the section's contents, such as {@code
+   * network/heartbeat}.
+   */
   public String innerContext() {
     return context.isEmpty() ? name : context + "/" + name;
   }
 
-  /** Returns the context of the contents for one type of this section. */
+  /**
+   * Like {@link #innerContext()}, for one type of a typed section. An example is {@code
+   * namespace/storage-engine-memory}.
+   */
   public String innerContext(String type) {
     return innerContext() + "-" + type;
   }

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A logging context and a level, separated by a space. */
+/**
+ * A logging context and a level, separated by a space, such as {@code any info}. A logging context
+ * is a module of the server.
+ */
 public record LogLevelValueType(List<String> levels, List<String> contexts) implements ValueType {
   /** The context that matches all contexts. */
   public static final String ANY = "any";

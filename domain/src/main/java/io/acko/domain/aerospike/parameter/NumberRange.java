@@ -9,7 +9,7 @@ import java.util.function.Function;
  * An inclusive range of numbers. If the minimum is -1, then -1 is allowed as a special value. Other
  * negative numbers are never allowed.
  *
- * @param written the range for messages, with the units of the parameter table
+ * @param written the range as messages show it, such as "from 1 to 256" or "of at least 64M"
  */
 public record NumberRange(BigInteger min, BigInteger max, String written) {
   private static final BigInteger UNSIGNED_64 = BigInteger.TWO.pow(64).subtract(BigInteger.ONE);
@@ -40,6 +40,7 @@ public record NumberRange(BigInteger min, BigInteger max, String written) {
             : "must be >= " + min + " and <= " + max + ", not " + word);
   }
 
+  /** Rewrites each number without its unit, such as 1K as 1024. Other words stay unchanged. */
   List<String> plain(List<String> words, Function<String, Optional<BigInteger>> reading) {
     return words.stream()
         .map(word -> read(word, reading).map(BigInteger::toString).orElse(word))

@@ -9,6 +9,15 @@ import java.util.stream.Stream;
 
 /**
  * Parses one row of a parameter table file. A malformed row throws {@link IllegalStateException}.
+ *
+ * <p>A row describes a parameter, a section or a removed name. Its cells are separated by {@code |}
+ * and counted from 0. The header of {@code parameters-8-1.properties} explains each cell.
+ *
+ * <pre>
+ * CONTEXT/NAME = TYPE | UNIT | DEFAULT | SET-CONFIG | EDITION | FLAGS
+ * CONTEXT/NAME = section KIND | EDITION | FLAGS
+ * CONTEXT/NAME = obsolete | HINT
+ * </pre>
  */
 record ParameterRowParser(String context, String name, List<String> cells) {
   private static final int UNLIMITED = Integer.MAX_VALUE;
@@ -134,6 +143,7 @@ record ParameterRowParser(String context, String name, List<String> cells) {
     return found;
   }
 
+  /** Returns how often the parameter may occur in one section. */
   private int most() {
     return flag(5, "repeated")
         .map(most -> most.equals("*") ? UNLIMITED : Integer.parseInt(most))

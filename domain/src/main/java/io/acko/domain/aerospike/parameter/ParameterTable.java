@@ -19,14 +19,16 @@ import java.util.stream.Stream;
  * The parameter table: the parameters and sections that one server version accepts in {@code
  * aerospike.conf}, and the names that it no longer accepts.
  *
- * <p>Each table is loaded from a resource file, which states whether its rows were measured on a
- * real server.
+ * <p>Each table is loaded from a resource file, which states whether its rows were checked on a
+ * real server. A row is identified by its context and its name. The context is the path of the
+ * enclosing sections, such as {@code network/heartbeat}.
  */
 public final class ParameterTable {
   private static final SortedMap<ServerVersion, ParameterTable> KNOWN = known();
   private static final ServerVersion NEWEST_KNOWN =
       KNOWN.lastEntry().getValue().sources.getLast().withoutBuild();
 
+  /** The version that was passed to {@link #of}. The comments below call it "the server". */
   private final ServerVersion version;
 
   /** The releases from which the rows were taken, oldest first. */
@@ -69,8 +71,9 @@ public final class ParameterTable {
   }
 
   /**
-   * Returns whether the server is newer than every table by more than a patch release. Even the
-   * ranges and defaults of known parameters may differ then.
+   * Returns whether the server is newer than {@link #newestKnown} in its first three version
+   * numbers. The server may then not only have new settings, but also other ranges and defaults for
+   * known parameters.
    */
   public boolean isOutdated() {
     return version.earliest().compareTo(NEWEST_KNOWN) > 0;
@@ -78,7 +81,8 @@ public final class ParameterTable {
 
   /**
    * Returns whether the server may have settings that this table lacks. That is the case if the
-   * server is newer than the release from which the table was taken, even by a patch release.
+   * server is newer than the release from which the table was taken, even if only the fourth
+   * version number is higher.
    *
    * <p>A short image tag such as 8.1 follows the newest patch release, so it counts as newer. An
    * image without a version does not count as newer, because its server may be of any age.
@@ -99,7 +103,11 @@ public final class ParameterTable {
         .orElse(sources.getLast());
   }
 
-  /** Returns whether the server may accept a value for the parameter that this table rejects. */
+  /**
+   * Returns whether the server may accept a value for the parameter that this table rejects. For a
+   * parameter with a fixed list of values, that is possible as soon as {@link #mayLackSettings} is
+   * true. For any other parameter, it requires {@link #isOutdated}.
+   */
   public boolean mayLackValuesOf(ConfigParameter parameter) {
     return isOutdated() || (mayLackSettings() && parameter.type() instanceof EnumValueType);
   }
@@ -215,8 +223,9 @@ public final class ParameterTable {
   }
 
   /**
-   * Returns the lookup result for a section. A name such as {@code storage-engine-memory} exists
-   * only inside the table, so it is reported as unknown.
+   * Returns the lookup result for a section. The table lists each type of a section under an
+   * internal name, such as {@code storage-engine-memory}. The server does not accept such a name,
+   * so it is reported as unknown.
    */
   private ParameterLookup block(ConfigSectionDefinition section) {
     return typed(section)
@@ -225,6 +234,10 @@ public final class ParameterTable {
         .orElseGet(() -> new ParameterLookup.Block(section));
   }
 
+  /**
+   * For an internal name such as {@code storage-engine-memory}, returns the real section, here
+   * {@code storage-engine}. The result is empty for any other section.
+   */
   private Optional<ConfigSectionDefinition> typed(ConfigSectionDefinition section) {
     for (ConfigSectionDefinition other : sections.values()) {
       if (other.kind() instanceof ConfigSectionDefinition.Typed(List<String> types)

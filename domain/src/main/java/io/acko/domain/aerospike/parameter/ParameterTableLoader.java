@@ -29,7 +29,10 @@ final class ParameterTableLoader {
     return all;
   }
 
-  /** Returns the releases from which the table for a server was taken, oldest first. */
+  /**
+   * Finds the table for a server version, and returns the Aerospike releases from which its rows
+   * were taken, oldest first.
+   */
   static List<ServerVersion> sources(ServerVersion server) {
     NavigableMap<ServerVersion, String> byTable = new TreeMap<>();
     read("sources").forEach((table, releases) -> byTable.put(start(table), releases));
@@ -38,6 +41,11 @@ final class ParameterTableLoader {
         .toList();
   }
 
+  /**
+   * Adds the rows that a table inherits from the table named in its {@code builds-on} row.
+   *
+   * @param all the file name of each table, by server version
+   */
   private static Map<String, String> complete(Map<String, String> own, Map<String, String> all) {
     String base = own.get(BUILDS_ON);
     String name = base == null ? null : all.get(base);
@@ -46,7 +54,7 @@ final class ParameterTableLoader {
 
   /**
    * Returns the rows of the {@code base} table, overridden by the {@code own} rows of a derived
-   * table.
+   * table. The value {@code absent} removes a row, or a section with all its rows.
    */
   static Map<String, String> over(Map<String, String> base, Map<String, String> own) {
     SortedMap<String, String> rows = new TreeMap<>(base);

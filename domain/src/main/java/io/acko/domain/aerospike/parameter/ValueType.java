@@ -6,17 +6,19 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The type of a parameter value. Error texts follow the server's error texts (8.1.2). */
+/** The type of a parameter value. Error texts follow the server's error texts (server 8.1.2). */
 public sealed interface ValueType
     permits SingleTokenType, HostPortValueType, LogLevelValueType, DevicePathValueType {
 
   /** Returns why the tokens are invalid, without the parameter name; empty if they are valid. */
   Optional<String> validate(List<String> words);
 
-  /** Describes the valid values, as the fix of a finding. */
+  /**
+   * Returns the advice for a user who has written an invalid value, such as "use true or false".
+   */
   String fix();
 
-  /** Returns the fix for these specific tokens. */
+  /** Like {@link #fix()}, but the advice may depend on the tokens that the user has written. */
   default String fix(List<String> words) {
     return fix();
   }

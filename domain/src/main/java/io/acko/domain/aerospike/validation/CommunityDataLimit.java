@@ -3,15 +3,18 @@ package io.acko.domain.aerospike.validation;
 import java.math.BigInteger;
 
 /**
- * Checks the Community Edition limit on unique data per Aerospike node: the sum over all namespaces
- * of size / (2 x replication factor) (8.1.2).
+ * Checks the Community Edition limit of 640 GiB of unique data per Aerospike node (server 8.1.2).
+ *
+ * <p>The unique data of an Aerospike namespace is its storage size / (2 x replication factor). For
+ * example, 400 GiB with replication factor 2 count as 100 GiB. The limit applies to the sum over
+ * all namespaces.
  */
 record CommunityDataLimit(ConfigRuleContext context) {
   private static final BigInteger DATA_LIMIT = BigInteger.valueOf(640).shiftLeft(30);
 
   /**
-   * A scale factor for the sizes. It is divisible by every replication factor, so that no division
-   * is rounded.
+   * Each size is multiplied by this number to avoid rounding. The number is divisible by every
+   * replication factor from 1 to 8.
    */
   private static final int SHARES = 840;
 

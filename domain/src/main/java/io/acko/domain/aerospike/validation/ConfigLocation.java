@@ -3,8 +3,10 @@ package io.acko.domain.aerospike.validation;
 /**
  * The current position while a configuration is read.
  *
- * @param context the enclosing sections as the parameter table names them
- * @param path the path relative to {@code aerospikeConfig}
+ * @param context the enclosing sections as the parameter table names them, such as {@code
+ *     namespace/storage-engine-memory}
+ * @param path the path relative to {@code aerospikeConfig}, such as {@code
+ *     namespaces[0].storage-engine}
  * @param depth the number of enclosing sections
  */
 record ConfigLocation(String context, String path, int depth) {

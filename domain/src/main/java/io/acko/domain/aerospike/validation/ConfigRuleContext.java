@@ -5,7 +5,13 @@ import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
 import java.util.List;
 
-/** The input of the cross-field configuration rules, and the list to which they add findings. */
+/**
+ * The input of the rules that check several settings together, and the list to which they add
+ * findings.
+ *
+ * @param root the parsed form of {@code document}
+ * @param size the number of pods in the cluster; 0 if unknown
+ */
 record ConfigRuleContext(
     JsonObject document,
     ParsedConfigSection root,

@@ -105,8 +105,9 @@ final class ConfigStanzaReader {
     boolean wellFormed =
         NAME.matcher(name).matches()
             && (words.size() == 1 || (words.size() == 2 && value instanceof JsonObject));
-    // A name such as storage-engine-memory exists only inside the table. If it were passed on, the
-    // diff would mistake its contents for those of the storage engine.
+    // The table lists the section "storage-engine memory" under the internal name
+    // storage-engine-memory. If a user's section with such a name were passed on, ConfigDiff would
+    // mistake its contents for those of the real storage engine.
     boolean isTableKey = table.section(location.context(), name).isPresent();
     return table.mayLackSettings()
         && wellFormed
@@ -117,8 +118,8 @@ final class ConfigStanzaReader {
 
   /**
    * Returns whether a setting is a network address. Unknown settings are tested in a separate
-   * preflight pod. That pod omits seeds, addresses and their placeholders, so it cannot test an
-   * unknown address setting.
+   * preflight pod. That pod omits seeds, addresses and placeholders such as {@code MY_POD_IP}, so
+   * it cannot test an unknown address setting.
    */
   private static boolean isNetworkAddress(ConfigLocation location, String name, JsonValue value) {
     return location.path(name).startsWith("network.")
@@ -127,6 +128,7 @@ final class ConfigStanzaReader {
             || value.toString().contains("MY_"));
   }
 
+  /** Reads a setting that the table does not know, and warns that the server may reject it. */
   private List<? extends ConfigElement> unchecked(
       ConfigLocation location, String key, JsonValue value, String fix) {
     String path = location.path(key);
@@ -134,15 +136,25 @@ final class ConfigStanzaReader {
     String name = words.getFirst();
     entries.leaveToServer(path, name, "it is unknown", fix);
     if (value instanceof JsonObject map) {
-      // No table has a context with a leading slash, so the contents are unknown too.
+      // Everything inside an unknown section must count as unknown too. The leading slash ensures
+      // this, because no path in the table starts with a slash.
       return List.of(block(location, path, "/" + name, name, words.subList(1, words.size()), map));
     }
     return entries.read(location, path, ConfigParameter.unknown(location.context(), name), value);
   }
 
   /**
-   * Returns the correct spelling of a key with stray spaces or an unexpected label. Such a key
-   * would duplicate a section or bypass the rules that look up the section by name.
+   * Returns the key that the user should write instead of this one; empty if no correction is
+   * needed. A key is corrected in three cases:
+   *
+   * <ul>
+   *   <li>It has extra spaces.
+   *   <li>It adds a label to a section that takes none, as in {@code service main}.
+   *   <li>It repeats a typed section, as {@code storage-engine memory} does after {@code
+   *       storage-engine}.
+   * </ul>
+   *
+   * <p>Such a key would duplicate a section, or bypass the rules that look up the section by name.
    */
   private Optional<String> corrected(
       ConfigLocation location, JsonObject map, String key, List<String> words) {

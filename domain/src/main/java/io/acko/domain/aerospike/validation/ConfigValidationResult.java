@@ -36,6 +36,7 @@ public record ConfigValidationResult(ParsedConfigSection stanza, List<Validation
   /** The ID of the warning about a setting that only a newer server may accept. */
   public static final String LEFT_TO_SERVER = ConfigSyntaxRules.LEFT_TO_SERVER.descriptor().id();
 
+  /** The rules that report that a setting is missing. */
   private static final List<ConfigRule> MISSING_SETTING =
       List.of(
           CrossFieldRules.NO_NAMESPACE,

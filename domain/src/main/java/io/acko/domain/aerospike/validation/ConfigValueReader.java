@@ -25,13 +25,13 @@ final class ConfigValueReader {
   private static final int MAX_SHOWN_LENGTH = 100;
 
   /**
-   * Parameters whose values must be valid according to the parameter table, even for a newer
-   * server. For other parameters, a value that only a newer server may accept is tested in a
-   * separate preflight pod. That pod overrides the parameters listed here, so it cannot test their
-   * values.
+   * The parameters whose values the preflight pod cannot test, because that pod overrides them.
    *
-   * <p>Parameters with a {@link ParameterFlag} are checked just as strictly, because the operator
-   * interprets them.
+   * <p>A server that is newer than the parameter table may accept a value that the table rejects.
+   * Such a value normally causes only a warning, and is then tested in a separate pod, the
+   * preflight pod. For the parameters listed here, the value is an error instead. It is also an
+   * error for a parameter with a {@link ParameterFlag}, because the operator interprets such
+   * parameters itself.
    */
   private static final Set<String> NOT_IN_PREFLIGHT = Set.of("filesize", "min-cluster-size");
 
@@ -99,7 +99,7 @@ final class ConfigValueReader {
 
   /**
    * Reports the value {@code false} for a parameter that accepts {@code off}, because YAML reads an
-   * unquoted {@code off} as false.
+   * unquoted {@code off} as false. Returns whether the value was reported.
    */
   private boolean unquoted(String path, ConfigParameter parameter, boolean flag) {
     boolean off =

@@ -4,8 +4,8 @@ import io.acko.domain.failure.RuleDescriptor;
 import io.acko.domain.failure.Severity;
 
 /**
- * Messages about combinations of values and about Community Edition limits (8.1.2). Where the
- * server has its own error text, the message repeats it.
+ * Messages about combinations of values and about Community Edition limits (server 8.1.2). Where
+ * the server has its own error text, the message repeats it.
  */
 enum CrossFieldRules implements ConfigRule {
   TWO_NODE_IDS(

@@ -96,7 +96,10 @@ public record EffectiveConfig(JsonObject document, List<ValidationFinding> findi
     return heartbeat;
   }
 
-  /** Changes a section. A value that is not a map is left for the rules to report. */
+  /**
+   * Applies {@code change} to a section. A missing or null section counts as an empty map. Any
+   * other value that is not a map stays unchanged, so that validation reports it.
+   */
   private static JsonObject defaulted(
       JsonObject document, String section, UnaryOperator<JsonObject> change) {
     JsonValue given = document.get(section).orElse(JsonObject.EMPTY);

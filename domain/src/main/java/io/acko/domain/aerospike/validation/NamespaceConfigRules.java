@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Cross-field checks of the namespace sections (8.1.2). */
+/**
+ * Checks the settings of the Aerospike namespaces that depend on each other or on the cluster size,
+ * and the limits of Community Edition (server 8.1.2).
+ */
 record NamespaceConfigRules(ConfigRuleContext context) {
   private static final int MAX_NAMESPACES = 2;
 
@@ -44,7 +47,8 @@ record NamespaceConfigRules(ConfigRuleContext context) {
   private void names() {
     Set<String> seen = new HashSet<>();
     for (ParsedConfigSection namespace : context.namespaces()) {
-      // The refill script gets each file as NAMESPACE=PATH.
+      // The name must not contain '=', because the script that empties a pod's storage for a
+      // refill gets each data file as NAMESPACE=PATH.
       if (!NamespaceName.isValid(namespace.labelText()) || namespace.labelText().contains("=")) {
         reportSeparator(namespace);
       }
@@ -98,6 +102,11 @@ record NamespaceConfigRules(ConfigRuleContext context) {
     }
   }
 
+  /**
+   * Checks that the size settings of a storage engine fit its files or devices (its backing).
+   *
+   * @param used the paths of all files and devices seen so far. This method adds the engine's paths
+   */
   private void backing(
       ParsedConfigSection namespace, ParsedConfigSection engine, Set<String> used) {
     boolean files = engine.has("file");

@@ -16,7 +16,9 @@ import java.util.regex.Pattern;
  * @param context the path under which the parameter table lists the section's contents, such as
  *     {@code network/heartbeat}; empty for the root section
  * @param name the section name in {@code aerospike.conf}
- * @param label the tokens between the name and the opening brace
+ * @param label the tokens between the name and the opening brace, such as {@code test} in {@code
+ *     namespace test}
+ * @param path the position of the section in {@code aerospikeConfig}, such as {@code namespaces[0]}
  */
 public record ParsedConfigSection(
     String context, String name, List<String> label, String path, List<ConfigElement> elements)

@@ -11,8 +11,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Parses configuration sections. A plain section is a map, and a typed section is a map with {@code
- * type}. A named section is a list of maps with {@code name}, or has its name in the key.
+ * Parses the sections of {@code aerospikeConfig}. The user writes a section in one of three forms:
+ *
+ * <ul>
+ *   <li>A plain section, such as {@code service}, is a map.
+ *   <li>A typed section, such as {@code storage-engine}, is a map with the key {@code type}.
+ *   <li>Named sections, such as {@code namespaces}, are a list of maps with the key {@code name}.
+ * </ul>
+ *
+ * <p>The type or name can also be part of the section's key, as in {@code namespace test}. That
+ * part of the key is called the label.
  */
 final class SectionReader {
   private static final String NAME = "name";

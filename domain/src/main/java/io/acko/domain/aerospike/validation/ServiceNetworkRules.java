@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Cross-field checks of the service and network sections (8.1.2). */
+/**
+ * Checks the settings of the service and network sections that depend on each other or on the
+ * cluster size (server 8.1.2).
+ */
 record ServiceNetworkRules(ConfigRuleContext context) {
   private static final List<String> LISTENERS = List.of("service", "fabric", "heartbeat", "admin");
   private static final String ENFORCED = "enforce-best-practices";
@@ -50,8 +53,9 @@ record ServiceNetworkRules(ConfigRuleContext context) {
   }
 
   /**
-   * Reports a missing admin section when best practices are enforced. The server's other
-   * best-practices checks do not depend on the configuration alone.
+   * Reports a missing {@code network.admin} section if {@code enforce-best-practices} is true,
+   * because the server would exit. The server also enforces other best practices, but these cannot
+   * be checked from the configuration alone.
    */
   private void bestPractices(ParsedConfigSection service) {
     boolean noAdminPort = context.sections("network", "admin").isEmpty();

@@ -33,7 +33,12 @@ final class UnknownParameterHints {
             fix(location, key, similar, elsewhere)));
   }
 
-  /** Returns the most likely correction of an unknown name. */
+  /**
+   * Returns the most likely correction of an unknown name.
+   *
+   * @param similar the known names in the same section that have a similar spelling
+   * @param elsewhere the other sections that accept exactly this name
+   */
   String fix(ConfigLocation location, String key, List<String> similar, List<String> elsewhere) {
     Optional<String> replacement = Replacements.of(location.context(), key);
     if (replacement.isPresent()) {
@@ -69,9 +74,9 @@ final class UnknownParameterHints {
   }
 
   /**
-   * Returns the advice for a parameter that belongs elsewhere. The parameter may belong to another
-   * type of storage engine or log sink. Moving it would not help in this case, so the advice is to
-   * remove it.
+   * Returns the advice for a parameter that belongs in another section. Normally the advice is to
+   * move it. But the section may be right and only have the wrong type, such as a memory storage
+   * engine with a parameter of the device engine. The advice is then to remove the parameter.
    */
   private static String misplaced(ConfigLocation location, List<String> contexts) {
     List<String> sections = contexts.stream().map(ConfigLocation::describe).distinct().toList();
