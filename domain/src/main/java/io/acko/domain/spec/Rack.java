@@ -32,7 +32,6 @@ public record Rack(
   /** The node label that {@code zone} selects. */
   public static final String ZONE_LABEL = "topology.kubernetes.io/zone";
 
-  private static final String NAMESPACES = "namespaces";
   private static final String FACTOR = "replication-factor";
 
   /** The only rack of a cluster that configures no racks. */
@@ -74,23 +73,18 @@ public record Rack(
    * factors cannot form a cluster (server 8.1.2).
    */
   public Rack withFactorsOf(ClusterSpec spec) {
-    if (!aerospikeConfig.has(NAMESPACES)) {
-      return this;
-    }
+
     JsonObject desired =
         spec.aerospikeConfig()
             .orElse(JsonObject.EMPTY)
             .overlaidBy(spec.racks().getFirst().aerospikeConfig());
-    JsonArray namespaces =
-        JsonArray.of(
-            aerospikeConfig.objects(NAMESPACES).map(own -> withFactorIn(desired, own)).toList());
-    return new Rack(
-        id, placement, aerospikeConfig.with(NAMESPACES, namespaces), storage, podOverrides);
+    JsonObject changed =
+        NamespaceSections.change(aerospikeConfig, own -> withFactorIn(desired, own));
+    return new Rack(id, placement, changed, storage, podOverrides);
   }
 
   private static JsonObject withFactorIn(JsonObject config, JsonObject namespace) {
-    return config
-        .objects(NAMESPACES)
+    return NamespaceSections.in(config)
         .filter(other -> other.get("name").equals(namespace.get("name")))
         .findFirst()
         .orElse(namespace)

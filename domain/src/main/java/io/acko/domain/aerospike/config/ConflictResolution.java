@@ -1,5 +1,6 @@
 package io.acko.domain.aerospike.config;
 
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterSpec;
 import java.util.List;
@@ -35,7 +36,11 @@ public final class ConflictResolution {
   public static List<String> byGeneration(ClusterSpec spec, ClusterDefaults defaults) {
     return NamespaceDefaults.namespaces(spec, defaults)
         .filter(
-            namespace -> namespace.nonEmptyText(SETTING).orElse("generation").equals("generation"))
+            namespace ->
+                ServerConfig.parameter(namespace, SETTING)
+                    .flatMap(JsonValue::asText)
+                    .orElse("generation")
+                    .equals("generation"))
         .map(namespace -> namespace.text("name").orElse(""))
         .distinct()
         .toList();

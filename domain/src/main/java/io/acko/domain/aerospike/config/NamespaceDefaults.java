@@ -1,10 +1,10 @@
 package io.acko.domain.aerospike.config;
 
-import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.NamespaceSections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -36,17 +36,11 @@ public final class NamespaceDefaults {
   static Stream<JsonObject> namespaces(ClusterSpec spec, ClusterDefaults defaults) {
     return ServerConfig.ofRacks(spec)
         .flatMap(config -> config.document().stream())
-        .flatMap(config -> addTo(config, defaults).objects("namespaces"));
+        .flatMap(config -> NamespaceSections.in(addTo(config, defaults)));
   }
 
   static JsonObject addTo(JsonObject config, ClusterDefaults defaults) {
-    List<JsonValue> namespaces =
-        config.list("namespaces").items().stream()
-            .map(
-                item ->
-                    item instanceof JsonObject namespace ? defaulted(namespace, defaults) : item)
-            .toList();
-    return namespaces.isEmpty() ? config : config.with("namespaces", JsonArray.of(namespaces));
+    return NamespaceSections.change(config, namespace -> defaulted(namespace, defaults));
   }
 
   private static JsonObject defaulted(JsonObject written, ClusterDefaults defaults) {

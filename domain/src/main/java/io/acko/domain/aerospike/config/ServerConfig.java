@@ -17,10 +17,12 @@ import io.acko.domain.aerospike.validation.ParsedConfigSection;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonString;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.AccessAddressSource;
 import io.acko.domain.spec.AccessAddressType;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.NamespaceSections;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import java.math.BigInteger;
@@ -106,13 +108,30 @@ public record ServerConfig(Optional<JsonObject> document) {
     return document.filter(config -> config.map("service").has("node-id-interface")).isPresent();
   }
 
-  /** Returns the names of the configured namespaces. */
-  public List<String> namespaceNames() {
-    return document
-        .orElse(JsonObject.EMPTY)
-        .objects("namespaces")
+  /** Returns the names of the namespaces that the racks of a spec run. */
+  public static List<String> namespaceNames(ClusterSpec spec) {
+    return ofRacks(spec)
+        .flatMap(config -> config.document.stream())
+        .flatMap(NamespaceSections::in)
         .map(namespace -> namespace.text("name").orElse(""))
+        .distinct()
         .toList();
+  }
+
+  /**
+   * Returns a parameter of a section as the server reads it from the rendered file. The user may
+   * write the value with spaces around it, or as a list. Of a list, the server uses the last item.
+   */
+  public static Optional<JsonValue> parameter(JsonObject section, String name) {
+    return section
+        .get(name)
+        .map(
+            value ->
+                value instanceof JsonArray(List<JsonValue> all) && !all.isEmpty()
+                    ? all.getLast()
+                    : value)
+        .map(
+            value -> value instanceof JsonString(String text) ? JsonValue.of(text.strip()) : value);
   }
 
   /** Returns this configuration with other replication factors for some namespaces. */
@@ -120,14 +139,14 @@ public record ServerConfig(Optional<JsonObject> document) {
     if (factors.isEmpty() || document.isEmpty()) {
       return this;
     }
-    List<JsonObject> namespaces = new ArrayList<>();
-    for (JsonObject namespace : document.get().objects("namespaces").toList()) {
-      Integer factor = factors.get(namespace.text("name").orElse(""));
-      namespaces.add(
-          factor == null ? namespace : namespace.with("replication-factor", JsonValue.of(factor)));
-    }
     return new ServerConfig(
-        Optional.of(document.get().with("namespaces", JsonArray.of(namespaces))));
+        Optional.of(
+            NamespaceSections.change(document.get(), namespace -> withFactor(namespace, factors))));
+  }
+
+  private static JsonObject withFactor(JsonObject namespace, Map<String, Integer> factors) {
+    Integer factor = factors.get(namespace.text("name").orElse(""));
+    return factor == null ? namespace : namespace.with("replication-factor", JsonValue.of(factor));
   }
 
   /** Returns whether the server can have an admin port, based on the version in the image tag. */
@@ -175,15 +194,9 @@ public record ServerConfig(Optional<JsonObject> document) {
    * or needs more than {@code bits} bits.
    */
   private Optional<Integer> networkNumber(String section, String name, int bits) {
-    return network()
-        .at(section, name)
-        .map(
-            value ->
-                value instanceof JsonArray(List<JsonValue> all) && !all.isEmpty()
-                    ? all.getLast()
-                    : value)
+    return parameter(network().map(section), name)
         .flatMap(JsonValue::asText)
-        .flatMap(text -> ConfNumberParser.size(text.strip()))
+        .flatMap(ConfNumberParser::size)
         .filter(number -> number.bitLength() <= bits)
         .map(BigInteger::intValueExact);
   }
@@ -320,7 +333,7 @@ public record ServerConfig(Optional<JsonObject> document) {
   /** Returns whether the user has chosen a speed for migrations. */
   public boolean setsMigrationSpeed() {
     JsonObject config = document.orElse(JsonObject.EMPTY);
-    return Stream.concat(Stream.of(config.map("service")), config.objects("namespaces"))
+    return Stream.concat(Stream.of(config.map("service")), NamespaceSections.in(config))
         .anyMatch(section -> MigrationRequest.PARAMETERS.stream().anyMatch(section::has));
   }
 
@@ -328,7 +341,7 @@ public record ServerConfig(Optional<JsonObject> document) {
   public static Optional<Integer> minClusterSize(ClusterSpec spec) {
     return ofRacks(spec)
         .flatMap(config -> config.document.stream())
-        .flatMap(config -> config.at("service", MIN_CLUSTER_SIZE).stream())
+        .flatMap(config -> parameter(config.map("service"), MIN_CLUSTER_SIZE).stream())
         .flatMap(value -> value.asInteger().stream())
         .max(Integer::compare);
   }

@@ -70,10 +70,9 @@ public final class NodeLossChecks {
 
   /** Returns whether {@link #tooManyLost} applies to a namespace whose loss is not accepted. */
   static boolean mayHaveLostAllReplicas(SafetyContext context) {
-    return new ServerConfig(context.spec().aerospikeConfig())
-        .namespaceNames().stream()
-            .filter(name -> !context.dataLossOverride().covers(name))
-            .anyMatch(name -> tooManyLost(context, name).isPresent());
+    return ServerConfig.namespaceNames(context.spec()).stream()
+        .filter(name -> !context.dataLossOverride().covers(name))
+        .anyMatch(name -> tooManyLost(context, name).isPresent());
   }
 
   /**

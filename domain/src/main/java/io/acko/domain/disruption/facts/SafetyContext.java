@@ -233,17 +233,16 @@ public record SafetyContext(
 
   /** Returns whether the user accepts data loss in every configured namespace. */
   public boolean allowsTotalDataLoss() {
-    List<String> names = new ServerConfig(spec().aerospikeConfig()).namespaceNames();
+    List<String> names = ServerConfig.namespaceNames(spec());
     return !names.isEmpty() && names.stream().allMatch(dataLossOverride()::covers);
   }
 
   /** Returns the namespaces whose data the targets would lose without the user's consent. */
   public List<String> unacceptedLosses() {
-    return new ServerConfig(spec().aerospikeConfig())
-        .namespaceNames().stream()
-            .filter(name -> !dataLossOverride().covers(name))
-            .filter(name -> RestartDataLoss.cause(this, name).isPresent())
-            .toList();
+    return ServerConfig.namespaceNames(spec()).stream()
+        .filter(name -> !dataLossOverride().covers(name))
+        .filter(name -> RestartDataLoss.cause(this, name).isPresent())
+        .toList();
   }
 
   /** Returns the losses that the user accepts. */

@@ -140,7 +140,7 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
     }
     return repair
         + ", or resume without its records; "
-        + override.hint(new ServerConfig(context.spec().aerospikeConfig()).namespaceNames());
+        + override.hint(ServerConfig.namespaceNames(context.spec()));
   }
 
   /**

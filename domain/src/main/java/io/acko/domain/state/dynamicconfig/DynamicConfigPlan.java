@@ -210,7 +210,13 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
   /** Returns a setting of the {@code service} section; empty unless its value is positive. */
   private static Optional<DynamicSetting> limit(
       ServerConfig config, String name, int serverDefault) {
-    int value = number(config.document().flatMap(one -> one.text("service", name)), serverDefault);
+    int value =
+        number(
+            config
+                .document()
+                .flatMap(one -> ServerConfig.parameter(one.map("service"), name))
+                .flatMap(JsonValue::asText),
+            serverDefault);
     return DynamicSetting.of(SetConfigCommand.of(new GetConfigContext.Service(), name, value))
         .filter(_ -> value > 0);
   }

@@ -12,9 +12,11 @@ import io.acko.domain.api.PersistedKey;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.NamespaceSections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,12 +39,14 @@ public record ReplicationFactors(SortedMap<String, Integer> byNamespace) {
     SortedMap<String, Integer> factors = new TreeMap<>();
     ServerConfig.ofRacks(spec)
         .flatMap(config -> config.document().stream())
-        .flatMap(config -> config.objects("namespaces"))
+        .flatMap(NamespaceSections::in)
         .forEach(
             namespace ->
                 factors.put(
                     namespace.text("name").orElse(""),
-                    namespace.integer(NAME).orElse(SERVER_DEFAULT)));
+                    ServerConfig.parameter(namespace, NAME)
+                        .flatMap(JsonValue::asInteger)
+                        .orElse(SERVER_DEFAULT)));
     return new ReplicationFactors(factors);
   }
 

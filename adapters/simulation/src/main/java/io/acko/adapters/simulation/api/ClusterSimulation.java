@@ -136,9 +136,7 @@ final class ClusterSimulation {
 
   /** The oracles of a client must see the spec that introduces its namespace. */
   void addClients(JsonObject spec) {
-    ServerConfig.ofRacks(ClusterSpec.read(spec))
-        .flatMap(config -> config.namespaceNames().stream())
-        .forEach(this::client);
+    ServerConfig.namespaceNames(ClusterSpec.read(spec)).forEach(this::client);
   }
 
   /** Adds namespaces to the consent for the current change. */

@@ -1,7 +1,9 @@
 package io.acko.adapters.simulation.scenario.script;
 
+import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -50,9 +52,7 @@ public record Script(
 
     /** Returns the default clients of a spec. */
     public static List<Writer> forEachNamespace(JsonObject spec) {
-      return spec.map("aerospikeConfig")
-          .objects("namespaces")
-          .flatMap(namespace -> namespace.text("name").stream())
+      return ServerConfig.namespaceNames(ClusterSpec.read(spec)).stream()
           .map(name -> new Writer(name, DEFAULT_KEYS, Duration.ofSeconds(1)))
           .toList();
     }
