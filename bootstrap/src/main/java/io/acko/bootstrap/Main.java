@@ -74,7 +74,8 @@ public final class Main implements Callable<Integer> {
    * @return the exit code
    */
   public static int run(String[] args, Module... overrides) {
-    // A job step runs twice in every backup. To start quickly, it uses neither picocli nor Guice.
+    // The Job of every backup calls this command twice. To start quickly, the command uses neither
+    // picocli nor Guice.
     if (args.length == 2 && args[0].equals(JobStep.COMMAND)) {
       return JobStepCommand.run(args[1], System.getenv(), new SystemTimeSource().now(), System.err);
     }
@@ -145,8 +146,10 @@ public final class Main implements Callable<Integer> {
   }
 
   /**
-   * Returns Guice's report of a wiring mistake, or else the distinct causes. Guice repeats a cause
-   * for every dependent binding.
+   * Returns the lines to print when Guice could not create the components. An error without an
+   * underlying exception is a mistake in the bindings, so Guice's full report is returned.
+   * Otherwise each exception message is returned once, because Guice repeats it for every dependent
+   * binding.
    */
   private static Collection<String> causes(CreationException failure) {
     SortedSet<String> causes = new TreeSet<>();

@@ -16,7 +16,8 @@ import java.util.HexFormat;
 
 /**
  * Reads the first bytes (the "head") of backup files, which {@code read-store.sh} has copied to the
- * Job's scratch volume. A head can be compressed with zstd, whose format is defined in RFC 8878.
+ * Job's scratch volume. A restore looks in the heads for the definitions of indexes and UDFs. A
+ * head can be compressed with zstd, whose format is defined in RFC 8878.
  */
 record ScratchFileHeads(Path directory) {
   /**
@@ -30,7 +31,12 @@ record ScratchFileHeads(Path directory) {
   private static final int BLOCK_HEADER_BYTES = 3;
   private static final int REPEATED_BYTE_BLOCK = 1;
 
-  /** Returns a decompressed head with one character for each byte; empty if it is damaged. */
+  /**
+   * Returns a decompressed head with one character for each byte; empty if it is damaged.
+   *
+   * @param line the line of the list {@code facts/heads} that names the backup file, counted from
+   *     0. The script uses this number as the file name of the head
+   */
   String read(int line) {
     try (InputStream file = Files.newInputStream(directory.resolve(Integer.toString(line)))) {
       byte[] head = file.readNBytes(JobStep.MAX_HEAD_BYTES);
@@ -63,6 +69,8 @@ record ScratchFileHeads(Path directory) {
     frame.writeBytes(FRAME_HEADER);
     int position = frameHeaderBytes(head[MAGIC_BYTES]);
     while (position + BLOCK_HEADER_BYTES <= head.length) {
+      // A block header is little-endian. Bit 0 marks the last block, bits 1 and 2 are the type, and
+      // the remaining bits are the size.
       int header =
           Byte.toUnsignedInt(head[position])
               | (Byte.toUnsignedInt(head[position + 1]) << 8)

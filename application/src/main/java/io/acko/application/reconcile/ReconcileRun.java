@@ -171,6 +171,11 @@ public final class ReconcileRun {
     return new Progress.Continued<>(new Observation(cluster, requested, answered));
   }
 
+  /**
+   * Adds the ways in which the Aerospike nodes refuse client requests or drop records, and keeps
+   * their error counters for the next comparison. "Service" means serving clients, not a Kubernetes
+   * Service.
+   */
   private ObservedCluster withService(ObservedCluster observed) {
     ObservedCluster cluster = observed.withServiceSince(service, requests.now());
     service = cluster.aerospike().service();
@@ -191,6 +196,7 @@ public final class ReconcileRun {
     ReconcileDecision decision = planner.plan(cluster, answered, cache, currentRetries());
     planned = Optional.of(decision);
     retries = decision.retries();
+    // The status write is throttled or has a long backoff. Until it is due, only protect the pods.
     if (retries.awaitsStatus()) {
       runProtectiveSteps(decision);
       return new Progress.Ended<>(awaitStatus("waiting for a Retry-After or a backoff"));
@@ -206,6 +212,8 @@ public final class ReconcileRun {
       return readNodes(cluster.withSuccessors(facts)).then(this::plan);
     }
     List<IoResponse.Rejection> rejections = dryRun(decision);
+    // A preflight pod is a short-lived pod that tests a change. If the dry run shows a new refusal
+    // of such a pod, plan again, so that the planner can try other resource requests.
     Map<String, Failure> refused = DryRun.preflightRejections(rejections);
     if (!cluster.preflight().rejections().keySet().containsAll(refused.keySet())) {
       return plan(new Observation(cluster.withPreflightRejections(refused), requested, answered));
@@ -221,6 +229,11 @@ public final class ReconcileRun {
         : requests.call(request, IoResponse.DryRunCompleted.class).rejections();
   }
 
+  /**
+   * A closed PDB allows no pod evictions, and some admission policies deny such a PDB. If the
+   * planner requests a test, this method sends a closed PDB as a dry run and adds the result to the
+   * decision.
+   */
   private ReconcileDecision withPdbClosing(ReconcileDecision decision) {
     Optional<WriteStep.Apply> closed = planner.closedPdbToDryRun(decision);
     if (closed.isEmpty()) {
@@ -234,6 +247,11 @@ public final class ReconcileRun {
     return decision.withPdbClosing(PdbClosing.ofDryRun(failure));
   }
 
+  /**
+   * Handles the permanent rejections of a dry run. If {@link DryRun#invalidatesPlan} applies, the
+   * whole plan is rejected. Otherwise the affected steps stay in the plan and are added to {@link
+   * #rejected}, so that they fail without being sent.
+   */
   private ReconcileDecision withoutRejected(
       ReconcileDecision decision, List<IoResponse.Rejection> rejections) {
     Optional<Failure> failure = DryRun.permanent(rejections);
@@ -251,7 +269,18 @@ public final class ReconcileRun {
 
   // Stage 3: verify.
 
-  /** Before anything irreversible, confirms the caches by an uncached read (ADR 0036). */
+  /**
+   * Before anything irreversible, compares the cached resource versions with an uncached read (ADR
+   * 0036).
+   *
+   * <ul>
+   *   <li>If a cached object is outdated, the plan is discarded.
+   *   <li>If the read fails and the new status would record something irreversible, such as a data
+   *       loss, the reconcile ends as if the status write had failed.
+   *   <li>If the read fails in any other case, the steps fail without being sent. Only the steps
+   *       that {@link #protectsUnverified} selects can still run.
+   * </ul>
+   */
   private Progress<ReconcileDecision> verify(ReconcileDecision decision) {
     List<WriteStep> remaining =
         decision.plan().steps().stream().filter(step -> !rejected.containsKey(step)).toList();
@@ -336,7 +365,10 @@ public final class ReconcileRun {
     return end(after(ReconcileTimeouts.OUTDATED_PLAN), why);
   }
 
-  /** Closes the PDB and lets pods start in a reconcile that cannot write the status. */
+  /**
+   * Runs the planned steps that protect the cluster and are safe although the status cannot be
+   * written. These steps close the PDB or let pods start.
+   */
   private void runProtectiveSteps(ReconcileDecision decision) {
     runUnreported(
         decision,
@@ -358,6 +390,7 @@ public final class ReconcileRun {
     }
   }
 
+  /** Returns whether the step protects the running cluster and may run without an uncached read. */
   private boolean protectsUnverified(ReconcileDecision decision, PlannedStep step) {
     return step.role() == PlannedStep.Role.PROTECTIVE
         && !requests.guard().requiresLiveRead(decision.observed(), List.of(step.step()));
@@ -370,9 +403,14 @@ public final class ReconcileRun {
   }
 
   /**
-   * Returns whether a step is safe only together with a status write. Opening the PDB needs the
-   * stable state that the status records. The status also records each fence, which is a write that
-   * makes a delayed deletion of a pod fail (ADR 0047).
+   * Returns whether a step is safe only if the status is written too. There are two such steps:
+   *
+   * <ul>
+   *   <li>Opening the PDB, which allows pod evictions. It relies on the status to record that the
+   *       cluster is stable.
+   *   <li>A fence, which is an annotation that makes a delayed request to delete a pod fail. The
+   *       status must record each fence (ADR 0047).
+   * </ul>
    */
   private static boolean needsStatus(WriteStep step) {
     return step.target().kind() == ObjectKind.POD_DISRUPTION_BUDGET
@@ -389,8 +427,9 @@ public final class ReconcileRun {
   }
 
   /**
-   * Ends the reconcile and waits for the next attempt to write the status. The operator keeps
-   * polling the pods during the wait, because no watch event reports a migration.
+   * Ends the reconcile and waits for the next attempt to write the status. A cluster with pods is
+   * still reconciled periodically during the wait. The PDB may have to be closed because a
+   * migration has started, and no watch event reports a migration.
    */
   private ReconcileRunResult awaitStatus(String why) {
     Requeue due = Requeue.at(status.nextAttempt().dueAt());

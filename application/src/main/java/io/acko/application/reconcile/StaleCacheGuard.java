@@ -27,8 +27,9 @@ import java.util.TreeMap;
  *   <li>{@link #requiresLiveRead}: before an irreversible step, the cached resource versions must
  *       equal those of an uncached read. The same applies before a refill is cancelled or
  *       abandoned, or a data loss is reported.
- *   <li>{@link #requiresStatusConfirmation}: if the cached status may be outdated, the operator
- *       writes the cached status back with a precondition, and this write must succeed.
+ *   <li>{@link #requiresStatusConfirmation}: if the cached status may be outdated, one more test
+ *       follows that uncached read. The operator writes the cached status back with a precondition,
+ *       and this write must succeed.
  * </ol>
  *
  * <p>A refill is a restart in which the pod empties its storage and gets its records from the other
@@ -47,16 +48,19 @@ public record StaleCacheGuard(
       new StaleCacheGuard(Collections.emptySortedMap(), ResourceVersion.ZERO, false);
 
   /**
-   * If reading the Aerospike nodes takes longer than this limit, the operator removes no pod. After
-   * a node has left, the other nodes report the old cluster for up to 2.9 s (Aerospike 8.1.2). Two
-   * readings must therefore be at least 2.9 s apart. This gap is guaranteed if the answers arrive 5
-   * s apart and a read takes at most 2.1 s.
+   * If reading the Aerospike nodes takes longer than this limit, the operator removes no pod.
+   *
+   * <p>After a node has left, the other nodes still report the old cluster for up to 2.9 s
+   * (Aerospike 8.1.2). Before it removes a pod, the operator therefore compares two answers, which
+   * by default arrive at least 5 s apart. But an answer can be as old as the read took. The read
+   * may thus take only the difference, 2.1 s.
    */
   private static final Duration MAX_READ_TIME = ReconcileTimeouts.NODE_REQUEST.plusMillis(100);
 
   /**
    * If reading the Aerospike nodes takes longer than this limit, the operator abandons no refill.
-   * After a slower read, the outdated uptime could make a running node look restarted.
+   * The operator detects a restart from the uptime that a node reports. In a delayed answer the
+   * uptime is too low, so a node that kept running could look restarted.
    */
   private static final Duration MAX_UPTIME_AGE = Duration.ofSeconds(4);
 
@@ -100,6 +104,7 @@ public record StaleCacheGuard(
         || (readTime.compareTo(MAX_UPTIME_AGE) > 0 && decision.abandonsRefill());
   }
 
+  /** Returns whether an uncached read must confirm the cached objects before these steps run. */
   boolean requiresLiveRead(ObservedCluster cluster, List<WriteStep> steps) {
     return steps.stream()
         .anyMatch(
@@ -142,6 +147,10 @@ public record StaleCacheGuard(
     return !cluster.resource().version().isAtLeast(newest);
   }
 
+  /**
+   * Returns whether the cache has caught up with a write. Either the cached object, or the cache of
+   * its kind as a whole, must have reached the written resource version.
+   */
   private static boolean shows(
       ObservedCluster cluster, Map.Entry<ObjectRef, ResourceVersion> write) {
     ObjectRef ref = write.getKey();

@@ -63,6 +63,7 @@ final class StatusCommit {
     ClusterResource stored = withoutUsedTokens(cached.resource());
     storedStatus = stored.status();
     unsavedTrial = unsavedTrial.filter(trial -> trial.stored().equals(storedStatus.breaker()));
+    // Keep waiting only if the delay has not passed and the resource is known to be unedited.
     if (!backoff.isWaiting(requests.now())
         || backingOff.filter(before -> !wasEdited(before, stored)).isEmpty()) {
       backoff = backoff.withoutDelay();
@@ -81,7 +82,10 @@ final class StatusCommit {
         || current.deleting() != before.deleting();
   }
 
-  /** Writes the cached status back. The write succeeds only if the cache is up to date. */
+  /**
+   * Tests whether the cached status is up to date, by writing it back unchanged. The API server
+   * accepts the write only if the cached resource version is the current one.
+   */
   StepOutcome confirm(ClusterResource resource) {
     return write(resource, storedStatus);
   }
@@ -119,7 +123,10 @@ final class StatusCommit {
     }
   }
 
-  /** Removes these tokens and those left by earlier reconciles, and returns when to try again. */
+  /**
+   * Removes these force annotations from the resource, and also those that earlier reconciles could
+   * not remove. If a removal fails, the result has the time of the next attempt.
+   */
   Requeue removeTokens(ClusterResource resource, List<ForceRetryAnnotation> tokens) {
     usedTokens.addAll(tokens);
     List.copyOf(usedTokens).forEach(token -> removeToken(resource, token));
@@ -146,11 +153,13 @@ final class StatusCommit {
   /**
    * Starts or extends the backoff after a status write that failed or had a conflict.
    *
-   * @param maxDelay the breaker's longest backoff, which also spaces its trials after transient
-   *     failures. No trial runs during this backoff, so a longer backoff would delay them
+   * @param maxDelay the upper limit of the delay. It is the circuit breaker's longest backoff,
+   *     which is also the time between its trials after transient failures. No trial runs while the
+   *     status write backs off, so a longer delay would postpone the trials
    */
   void notWritten(ClusterResource resource, StepOutcome outcome, Duration maxDelay) {
-    // Conflicts back off only while the cache keeps the version that caused them.
+    // After a conflict, the delay grows only if the previous attempt used the same resource
+    // version. If the cache shows another version now, the backoff starts from the beginning.
     if (!(outcome instanceof StepOutcome.Failed)
         && backingOff.filter(before -> before.version().equals(resource.version())).isEmpty()) {
       backoff = Retry.NONE;
@@ -161,7 +170,8 @@ final class StatusCommit {
   }
 
   void backOff(StepOutcome outcome, RetrySchedule onFailure) {
-    // Even a conflict is uncertain: a client that resends an applied write receives one.
+    // The API server may have applied the write, even after a conflict. If a response is lost and
+    // the client sends the write again, the second request conflicts with the first.
     requests.markStatusUncertain();
     backoff = backoff.next(outcome, onFailure, key.toString(), requests.now());
   }

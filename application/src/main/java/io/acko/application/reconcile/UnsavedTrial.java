@@ -20,8 +20,8 @@ import java.util.Optional;
 record UnsavedTrial(long generation, CircuitBreaker stored, CircuitBreaker result) {
 
   /**
-   * Returns the trial, if the stored breaker is not closed and the reconcile has changed the
-   * breaker.
+   * Returns a record if the reconcile counts as a trial: the stored breaker was not closed, and the
+   * reconcile has changed the breaker.
    */
   static Optional<UnsavedTrial> of(long generation, CircuitBreaker stored, CircuitBreaker result) {
     return stored.state() instanceof BreakerClosedState || stored.equals(result)
@@ -30,9 +30,11 @@ record UnsavedTrial(long generation, CircuitBreaker stored, CircuitBreaker resul
   }
 
   /**
-   * Returns the resource with the breaker that should have been stored. If a stale cache shows an
-   * earlier generation, the resource is returned unchanged. Otherwise the breaker would mistake the
-   * old spec for a new edit, and reset.
+   * Returns the resource with the breaker that should have been stored.
+   *
+   * <p>A stale cache can show an earlier generation than the trial used. Such a resource is
+   * returned unchanged, because the breaker from the trial would mistake its old spec for a new
+   * edit, and reset.
    */
   ClusterResource applyTo(ClusterResource resource) {
     return resource.generation() < generation

@@ -140,6 +140,8 @@ public final class PlanCluster {
     ObservedCluster observed = withNodeInfo.withResource(stored);
     ReconcileDecision next = planner.plan(withNodeInfo, now);
     RenderedManifests after = RenderedManifests.of(planner, desired, now);
+    // A hibernated cluster first resumes with the spec with which it stopped. Most edits are
+    // applied only afterwards.
     boolean resumesFirst = next.observed().resource().hasStoppedForHibernation();
     ResumeImpact resume = new ResumeImpact(next.observed(), desiredSpec);
     ClusterSpec before = resumesFirst ? next.observed().spec() : stored.spec();
@@ -201,6 +203,11 @@ public final class PlanCluster {
     return errors.isEmpty() ? Optional.empty() : Optional.of(new Failure.InvalidSpec(errors));
   }
 
+  /**
+   * Predicts the second reconcile, assuming that every step of the first reconcile ({@code next})
+   * succeeds. The result is empty if the first has no steps, or if their effect cannot be
+   * predicted.
+   */
   private Optional<ReconcileDecision> then(
       ObservedCluster cluster, ReconcileDecision next, Instant now) {
     return next.plan().steps().isEmpty()

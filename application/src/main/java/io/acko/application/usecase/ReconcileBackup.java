@@ -52,7 +52,8 @@ public final class ReconcileBackup {
   /**
    * A read or write did not succeed, so the reconcile has to be repeated.
    *
-   * @param outcome a conflict if a cache is stale or not synced, which is routine
+   * @param outcome what went wrong. A cache that is stale or not yet synced is routine, and is
+   *     reported as a conflict instead of a failure
    */
   public record Interrupted(StepOutcome outcome) implements Result {}
 
@@ -93,9 +94,16 @@ public final class ReconcileBackup {
   }
 
   /**
-   * Returns the other resources that the changed resource can affect. The list is empty until the
-   * cache is filled. A schedule reports on its backups, and a new backup or restore can end the
-   * retries of another backup or restore.
+   * Returns the other resources of the same cluster that must be reconciled after this resource has
+   * changed:
+   *
+   * <ul>
+   *   <li>The schedules, if a backup has changed. The status of a schedule reports on its backups.
+   *   <li>The backups and restores that wait for a retry. A new backup or restore can end their
+   *       retries.
+   * </ul>
+   *
+   * <p>The list is empty until the cache is filled.
    */
   public List<BackupKey> affectedBy(BackupResource changed) {
     return resources.list(changed.cluster().namespace()).known().orElse(List.of()).stream()
@@ -148,6 +156,10 @@ public final class ReconcileBackup {
     };
   }
 
+  /**
+   * Adds the label selectors of Services and PDBs, if the spec has pod labels. The pod of a Job
+   * inherits those labels, but must not get a label by which a Service or PDB would select it.
+   */
   private ObservedCluster withSelectors(ObservedCluster cluster) {
     UnwatchedResourceQuery query =
         InheritedLabels.addTo(UnwatchedResourceQuery.NOTHING, cluster.spec());

@@ -90,7 +90,10 @@ public final class ReconcileCluster {
     return new ReconcileRun(key, planner, memory, request -> perform(key, request), time).run();
   }
 
-  /** Queries the nodes of a cluster between two reconciles. */
+  /**
+   * Queries the Aerospike nodes between two reconciles, and returns whether their answers show a
+   * change.
+   */
   public boolean detectsChange(NodePoll poll) {
     return poll.detectsChange(infoReader);
   }
@@ -124,6 +127,10 @@ public final class ReconcileCluster {
     };
   }
 
+  /**
+   * Sends each step as a dry run, and returns the failures. After {@link
+   * ReconcileTimeouts#DRY_RUN}, the remaining steps are left unchecked.
+   */
   private List<IoResponse.Rejection> rejections(
       ClusterResource owner, List<WriteStep.Apply> steps) {
     List<IoResponse.Rejection> rejections = new ArrayList<>();
@@ -139,6 +146,10 @@ public final class ReconcileCluster {
     return rejections;
   }
 
+  /**
+   * Collects the facts that show whether pods could start again after the operator stops them. A
+   * successor is the pod that the StatefulSet controller would create in place of a stopped pod.
+   */
   private SuccessorFacts checkSuccessors(ClusterKey key, SuccessorQuery query) {
     SortedMap<String, PodAdmission> admissions = new TreeMap<>();
     query.successors().forEach((name, pod) -> admissions.put(name, writer.dryRunPod(key, pod)));

@@ -58,7 +58,16 @@ public record RestartEdit(String id, List<String> pods, boolean refill) implemen
         stored.map("spec").with(OPERATIONS, JsonArray.of(operation())), message(stored));
   }
 
-  /** Returns why the operator would not refill the pods. Only the stored resource is checked. */
+  /**
+   * Returns why the operator would not refill the pods; empty if the stored resource shows no
+   * reason. The requirement depends on the pods:
+   *
+   * <ul>
+   *   <li>If the request names only failing pods (see {@link #repairs}), their records must have a
+   *       second replica.
+   *   <li>Any other refill needs more pods than replicas.
+   * </ul>
+   */
   private Optional<EditResult.Rejected> refusal(JsonObject stored) {
     JsonObject template = stored.map("status").map("templateSnapshot").map("spec");
     ObjectNames names = new ObjectNames(new ClusterKey("any", "any"));
@@ -94,7 +103,10 @@ public record RestartEdit(String id, List<String> pods, boolean refill) implemen
                 "add a pod first, or restart without --refill"));
   }
 
-  /** Returns whether the request names only pods whose servers fail. */
+  /**
+   * Returns whether the refill is a repair: the request names pods, and each of them has a failure
+   * that its stored data could have caused, such as a crash.
+   */
   private boolean repairs(JsonObject stored) {
     return !pods.isEmpty() && podsWith(stored, PodProblem::mayDependOnData).containsAll(pods);
   }

@@ -11,20 +11,24 @@ import java.util.regex.Pattern;
 
 /** Reads settings from environment variables. An unknown {@code ACKO_} variable is an error. */
 public final class EnvironmentSettings {
-  /** The test control plane's variables, which an operator started by a test inherits. */
+  /**
+   * The prefix of the variables that configure the Kubernetes control plane in tests. An operator
+   * that a test starts inherits them, so they must not be rejected as unknown settings.
+   */
   private static final String CONTROL_PLANE = Setting.PREFIX + "CONTROL_PLANE_";
 
   /**
-   * The variables that Kubernetes injects for each Service in the namespace, such as one named
-   * {@code acko-webhook}.
+   * Matches the names of Service links, the variables that Kubernetes adds to a pod for each
+   * Service in its namespace. They can look like settings: a Service named {@code acko-webhook}
+   * results in {@code ACKO_WEBHOOK_SERVICE_HOST}, for example.
    */
   private static final Pattern SERVICE_LINK =
       Pattern.compile(
           ".*_(SERVICE_HOST|SERVICE_PORT(_.+)?|PORT(_\\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)?)");
 
   /**
-   * Distinguishes a Service link from a setting with the same name, such as {@code
-   * ACKO_WEBHOOK_PORT}.
+   * Matches the value of a Service link, such as {@code tcp://10.0.0.1:443}. A name such as {@code
+   * ACKO_WEBHOOK_PORT} can be a Service link or a setting, and only the value shows which it is.
    */
   private static final Pattern LINK_VALUE = Pattern.compile("(tcp|udp|sctp)://.*");
 

@@ -149,8 +149,9 @@ public record OperatorSettings(
   }
 
   private static ReconcileDelays delays(SettingReader reader) {
-    // Before it removes a pod, the operator waits for the scale-down delay instead of the stability
-    // window. The delay must therefore be the longer of the two.
+    // The cluster must be stable for the stability window before the operator stops a pod. If a
+    // scale-down closely follows a scale-up, the scale-down delay applies instead. It is meant to
+    // extend the wait, so it must be longer than the window.
     requireLess(reader, Setting.STABILITY_WINDOW, Setting.SCALE_DOWN_DELAY);
     return new ReconcileDelays(
         reader.duration(Setting.STABILITY_WINDOW),

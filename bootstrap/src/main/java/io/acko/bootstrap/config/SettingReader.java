@@ -24,8 +24,8 @@ record SettingReader(Map<Setting, String> given) {
   }
 
   Optional<Path> file(Setting setting) {
-    // An empty value is an error, because the default kubeconfig may point to another Kubernetes
-    // cluster.
+    // The file is the kubeconfig. An empty value is an error and does not select the default
+    // kubeconfig, which may point to another Kubernetes cluster than the user intended.
     return Optional.ofNullable(given.get(setting)).map(value -> readable(setting, value.strip()));
   }
 

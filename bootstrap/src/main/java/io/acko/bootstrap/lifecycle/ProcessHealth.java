@@ -18,7 +18,10 @@ import java.util.function.BooleanSupplier;
  * certificate. A replica does not have to be the leader to be ready.
  */
 public final class ProcessHealth implements HealthCheck {
-  /** The threshold of the alert AerospikeOperatorWatchStale. */
+  /**
+   * Readiness fails if a cache was last known to be up to date longer ago than this. The alert
+   * AerospikeOperatorWatchStale has the same threshold.
+   */
   private static final Duration MAX_WATCH_AGE = Duration.ofMinutes(15);
 
   private final ClusterWatch watch;

@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
  * <p>The number of reconciles is limited only during a short warm-up. With a permanent limit,
  * reconciles that wait for unresponsive nodes could block all others.
  *
- * <p>A poll only queries Aerospike nodes and sends no API request, so it waits only for a CPU.
+ * <p>The executor also runs polls, which query the Aerospike nodes between two reconciles. A poll
+ * sends no API request, so it waits only for a CPU.
  *
  * <p>The timer reads the clock every second, because the clock can be adjusted and the machine can
  * be suspended.
@@ -38,11 +39,16 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
   private static final Logger LOG = LoggerFactory.getLogger(VirtualThreadReconcileExecutor.class);
   private static final Duration TICK_INTERVAL = Duration.ofSeconds(1);
 
-  /** The delay before a reconcile is interrupted again. It needs this time to write its status. */
+  /**
+   * A reconcile that exceeds its timeout is interrupted. It then has this much time to write its
+   * status before it is interrupted again.
+   */
   private static final Duration INTERRUPT_AGAIN = Duration.ofSeconds(30);
 
+  /** How long {@link #close} waits for the reconciles that it has interrupted. */
   private static final Duration AFTER_INTERRUPT = Duration.ofSeconds(2);
 
+  /** No further reconcile starts while more virtual threads than this wait for a CPU. */
   private static final int MAX_RUNNABLE = 4;
 
   /**
@@ -53,8 +59,8 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
   private static final Duration WARM_UP = Duration.ofSeconds(10);
 
   /**
-   * During the warm-up, one task runs at a time until 8 have ended, two until 16 have ended, and so
-   * on.
+   * The warm-up begins with one task (a reconcile or a poll) at a time. Each time this many tasks
+   * have ended, one more task may run concurrently.
    */
   private static final int WARM_UP_STEP = 8;
 
@@ -149,6 +155,8 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
   @Override
   public void wakeAt(Instant at, Runnable wake) {
     Optional<Alarm> before = alarm.getAndSet(Optional.of(new Alarm(at, wake)));
+    // The timer thread may sleep past the new alarm. Wake it, unless the previous alarm was due at
+    // the same time or earlier.
     if (before.filter(earlier -> !earlier.at().isAfter(at)).isEmpty()) {
       LockSupport.unpark(clock);
     }

@@ -32,7 +32,8 @@ public final class WebhookInstallation implements AutoCloseable {
       errors.addAll(installer.removeCaInjection());
       keys.provision().ifPresent(errors::add);
     } else if (errors.isEmpty()) {
-      // Not an error: external certificates may be mounted only in the operator's pod.
+      // A failure here is only a note. External certificates may be mounted only in the operator's
+      // pod, where this command cannot read them.
       keys.provision().ifPresent(notes::add);
     }
     if (errors.isEmpty()) {

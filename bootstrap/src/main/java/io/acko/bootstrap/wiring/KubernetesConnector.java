@@ -31,6 +31,7 @@ final class KubernetesConnector implements ClusterConnector {
   @Override
   public CliServices connect(Optional<String> kubeconfig, Optional<String> context) {
     OperatorSettings settings = settings(kubeconfig);
+    // KubernetesSettings requires Lease settings, but the CLI takes no part in leader election.
     var lease = KubernetesSettings.LeaseSettings.defaults("default", "acko_" + UUID.randomUUID());
     KubernetesSettings kubernetes =
         KubernetesSettings.defaults(settings.kubeconfig(), lease, OperatorModule.VERSION)

@@ -59,7 +59,10 @@ import java.util.function.Supplier;
 
 /** Wires the operator to a real API server and real Aerospike nodes. */
 public final class OperatorModule extends AbstractModule {
-  /** The operator version. It is part of the circuit breaker's input hash. */
+  /**
+   * The operator version. The circuit breaker includes it in the hash with which it detects that
+   * the input of a reconcile has changed, so an operator upgrade counts as such a change.
+   */
   public static final String VERSION = "0.1.0";
 
   /**

@@ -84,7 +84,10 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
         simulation.isComplete());
   }
 
-  /** Removes {@code paused}, because a paused cluster could not be created. */
+  /**
+   * Returns the spec without {@code paused}. The simulation must first create the cluster, and the
+   * operator creates no pods for a paused cluster.
+   */
   private static JsonObject document(ClusterSpec spec) {
     return spec.document().without("paused");
   }

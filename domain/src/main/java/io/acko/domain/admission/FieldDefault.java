@@ -18,8 +18,9 @@ record FieldDefault(String path, Predicate<JsonObject> when, JsonValue value) {
   /**
    * Returns the object with the default added, if the default applies and the field is unset.
    *
-   * <p>The default is not added to a stored object that has been running without it, because an
-   * unrelated update would then restart the pods.
+   * <p>There is one exception. If the stored object already met the condition {@code when} and
+   * lacked the field, the field stays unset. Otherwise an unrelated update would add the default,
+   * and so restart the pods.
    */
   JsonObject applyTo(JsonObject object, Optional<JsonObject> stored) {
     boolean unset = isUnset(object) && when.test(object);

@@ -15,9 +15,10 @@ import java.util.stream.Stream;
 /**
  * Writes defaults into a spec during admission.
  *
- * <p>This class sets only the fields whose value must not change with the operator version, such as
- * the exporter's port. It does not set the exporter image. The default image depends on when the
- * cluster was created, and admission does not have this information.
+ * <p>A default that is stored in the spec stays the same after an operator upgrade. This class sets
+ * only the fields that need this, such as the port of the metrics exporter. It cannot set the
+ * exporter image: that default depends on when the cluster was created, and admission does not have
+ * this information.
  *
  * <p>Some defaults apply anyway when the configuration is rendered or the server starts. This class
  * does not write them into the spec, because they would then override the values of a template.
@@ -93,11 +94,10 @@ public final class SpecDefaulter {
   }
 
   /**
-   * The defaults that the Go operator's webhook wrote into {@code aerospikeConfig}. They are
-   * preserved on update, but never added.
-   *
-   * <p>Returns one default for each field in which the stored object has the Go operator's default
-   * value.
+   * Returns the defaults that the webhook of the Go operator (ACKO) wrote into {@code
+   * aerospikeConfig}, so that an update cannot remove them. A default is returned only if the
+   * stored object already has that value, and neither the template nor its overrides set the field.
+   * For {@code cluster-name}, see also {@link #runsUnnamed}.
    */
   private static List<FieldDefault> ackoDefaults(AdmissionRequest request) {
     Optional<JsonObject> template = template(request);

@@ -21,8 +21,9 @@ import java.util.Set;
  */
 public final class SpecLimits {
   /**
-   * The key of a marker that replaces the unreadable fields of a spec. The marker's value gives the
-   * name of one unreadable field and the reason.
+   * The key that marks a spec from which unreadable fields were removed. For example, {@link
+   * #bounded} removes a field that exceeds a limit, and adds this key to the spec. The value names
+   * one of the fields and the reason.
    */
   public static final String UNREADABLE = PersistedKey.UNREADABLE.key();
 

@@ -50,7 +50,8 @@ public final class SpecValidator {
     Optional<ValidationInput> before =
         request
             .before()
-            // Correcting an unreadable spec does not count as an update.
+            // No rule may read a stored spec that exceeds the size limits. The new spec is then
+            // validated like the spec of a new resource.
             .filter(object -> SpecLimits.violation(object.map("spec")).isEmpty())
             .map(object -> input(request, object, Optional.empty()));
     ValidationInput after = input(request, request.after(), before);
@@ -69,7 +70,10 @@ public final class SpecValidator {
         : new AdmissionResult.Denied(errors, warnings);
   }
 
-  /** A repeated delete request for a terminating resource is always allowed. */
+  /**
+   * Denies the deletion of a cluster that has deletion protection. If the cluster is already
+   * terminating, a repeated delete request is allowed.
+   */
   private static AdmissionResult deletion(AdmissionRequest request) {
     boolean isProtected =
         request.kind() == ValidatedResourceKind.CLUSTER
@@ -102,8 +106,8 @@ public final class SpecValidator {
   }
 
   /**
-   * Returns whether the resource is being deleted. The finalizers of a terminating resource must be
-   * removable.
+   * Returns whether the resource is being deleted. An update of such a resource is not validated
+   * unless it changes the spec, so that no error can prevent the removal of a finalizer.
    *
    * <p>A new resource can have a deletionTimestamp if it was copied from another resource. The API
    * server drops this field, so a new resource never counts as terminating.

@@ -24,7 +24,8 @@ public record ValidatedSpec(List<ValidationFinding> findings) {
   }
 
   /**
-   * Validates the spec, both on its own and as an update of the specs in the status.
+   * Validates the spec on its own, and also as an update of an earlier spec. The status records two
+   * earlier specs: the last spec that was valid, and the last spec that was fully applied.
    *
    * @param unusedRacks the IDs of the racks whose storage has never been used by a server
    */
@@ -38,8 +39,9 @@ public record ValidatedSpec(List<ValidationFinding> findings) {
             resource.names(), resource.rawSpec(), resource.template().values());
     ClusterStatus status = resource.status();
     Optional<ValidationInput> lastValid = earlier(resource, status.lastValidSpec());
-    // Compare with the applied spec if possible. The last valid spec may request a PVC size that
-    // was never granted, and the user must be able to revert the size.
+    // The status has an acceptedSpec only while the last valid spec differs from the applied spec.
+    // In that case, compare with the applied spec if there is one. The last valid spec may request
+    // a PVC size that was never granted, and the user must be able to revert the size.
     Optional<ValidationInput> running =
         status.appliedSpec().isPresent() && status.acceptedSpec().isPresent()
             ? earlier(resource, status.appliedSpec())
@@ -64,6 +66,10 @@ public record ValidatedSpec(List<ValidationFinding> findings) {
     return new ValidatedSpec(findings);
   }
 
+  /**
+   * Returns the validation input for a spec from the status. The result is empty if that spec is
+   * absent or equals the current spec, because there is then no update to check.
+   */
   private static Optional<ValidationInput> earlier(
       ClusterResource resource, Optional<JsonObject> spec) {
     return spec.filter(one -> !one.equals(resource.spec().document()))

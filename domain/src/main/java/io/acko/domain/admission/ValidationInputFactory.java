@@ -55,9 +55,13 @@ final class ValidationInputFactory {
    * Returns the racks whose storage has never been used by a server. The user may still change the
    * storage of these racks.
    *
-   * <p>Admission cannot see PVCs, so it relies on the status. The reconcile repeats the rules with
-   * the real PVCs. If the reconcile then rejects the spec, admission must allow the user to revert
-   * the change.
+   * <p>Admission cannot see PVCs, so it relies on the status. A rack counts as used if it is in the
+   * applied spec, or if one of its pods has an IP address. If the status has no phase yet, every
+   * rack counts as used.
+   *
+   * <p>The reconcile repeats the rules with the real PVCs, and may reject a change that admission
+   * has allowed. The user must then be able to revert that change. The IP addresses are therefore
+   * ignored while the status reports a permanent error.
    */
   private static Set<Integer> unusedRacks(ValidationInput stored) {
     JsonObject status = stored.object().map("status");

@@ -13,7 +13,10 @@ import java.util.Set;
  * ratcheting).
  *
  * <p>Otherwise a rule that is newer than a resource would block every update, even the removal of a
- * finalizer. List items are identified by name, so they may be reordered.
+ * finalizer.
+ *
+ * <p>An error in a list item is recognized by the item's name instead of its index. It therefore
+ * still counts as the same error after the user has reordered the list.
  */
 record ValidationRatchet(Set<Key> stored) {
 

@@ -139,6 +139,10 @@ final class AddressRules {
         : Stream.empty();
   }
 
+  /**
+   * Reports the bind addresses that might not belong to the pod. A heartbeat or fabric IP address
+   * that several pods share is left out, because the rule {@code bind-address-shared} reports it.
+   */
   private static Stream<RuleMatch> foreign(RackStorageLayout rack) {
     return Stream.concat(
             Stream.of(SERVICE, "admin").flatMap(name -> listeners(rack, name)),
@@ -179,8 +183,10 @@ final class AddressRules {
   }
 
   /**
-   * Counts the pods, in all racks, that have both this address and the same value of {@code
-   * portSetting} as the given rack.
+   * Counts the pods, in all racks, whose configuration has this address in the same setting.
+   *
+   * @param portSetting the name of a port setting. A pod counts only if it has the same value for
+   *     this setting as {@code rack}. Pass an empty string to ignore the port
    */
   private static int podsWith(
       RackStorageLayout rack, String section, ConfigValue address, String portSetting) {

@@ -19,8 +19,11 @@ import java.util.stream.Stream;
 /** Validates backups, restores, schedules and the {@code spec.bootstrap} of a cluster. */
 final class BackupRules {
   private static final Pattern BUCKET = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{1,254}");
+
+  /** Matches a path of at most 512 characters in which no segment is "." or "..". */
   private static final Pattern PREFIX =
       Pattern.compile("(?=[A-Za-z0-9._/-]{0,512}+\\z)(?!(.*/)?\\.\\.?(/|$)).*+");
+
   private static final Pattern ENDPOINT =
       Pattern.compile("https?://[A-Za-z0-9\\[][A-Za-z0-9._:\\[\\]-]*(/[A-Za-z0-9._/-]*)?");
   private static final Pattern REGION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");

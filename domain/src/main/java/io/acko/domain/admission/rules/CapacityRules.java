@@ -68,6 +68,10 @@ final class CapacityRules {
 
   private CapacityRules() {}
 
+  /**
+   * Reports each volume that is smaller than the sum of its data files. If several Aerospike
+   * namespaces share the volume, the finding names the {@code filesize} of the last one.
+   */
   private static Stream<RuleMatch> aboveVolume(RackStorageLayout layout) {
     Map<Volume, BigInteger> bytes = new LinkedHashMap<>();
     Map<Volume, ParsedConfigSection> last = new LinkedHashMap<>();
@@ -145,6 +149,13 @@ final class CapacityRules {
         .map(_ -> limit.invalid());
   }
 
+  /**
+   * Compares the size of the in-memory namespaces with the memory limit, for the rack that needs
+   * the most memory.
+   *
+   * @param above true to report data that exceeds the limit; false to report data that fits, but
+   *     takes more than {@link #MAX_DATA_FRACTION} of the limit
+   */
   private static Stream<RuleMatch> memory(ValidationInput input, boolean above) {
     SpecField limit = memoryLimit(input);
     Optional<BigDecimal> available = bytes(limit);

@@ -95,6 +95,15 @@ final class DataPathRules {
         : layouts(input).flatMap(layout -> lostMetadata(layout).stream()).distinct();
   }
 
+  /**
+   * Reports system metadata, such as index definitions, that is lost with the pod although the user
+   * probably expects it to be kept. That is assumed in two cases:
+   *
+   * <ul>
+   *   <li>The records are on storage that outlives the pod.
+   *   <li>{@code work-directory} is set to a directory that is not on any volume.
+   * </ul>
+   */
   private static Optional<RuleMatch> lostMetadata(RackStorageLayout layout) {
     Storage storage = layout.storage();
     Optional<ConfigValue> entry = layout.entry(List.of("service"), "work-directory");

@@ -85,8 +85,8 @@ final class DataSafetyUpdateRules {
   }
 
   /**
-   * Reports a change of {@code cluster-name}. The user may set the name that the Aerospike nodes
-   * already report. Such an update only reverts a rename that was never applied.
+   * Reports a change of {@code cluster-name}. A change to the name that the Aerospike nodes already
+   * report is allowed, because it only reverts a rename that was never applied.
    */
   private static Stream<RuleMatch> renamed(ValidationInput before, ValidationInput after) {
     List<Optional<String>> reported =
@@ -105,6 +105,10 @@ final class DataSafetyUpdateRules {
         : entry(before, after, List.of("service"), "cluster-name");
   }
 
+  /**
+   * Reports a change of a setting that all Aerospike nodes must share to form one cluster. Nothing
+   * is reported if the old value was invalid, or if the cluster {@link #isSingleNode cannot split}.
+   */
   private static Stream<RuleMatch> entry(
       ValidationInput before, ValidationInput after, List<String> sections, String name) {
     Map<Integer, RackStorageLayout> then = byRack(before);
@@ -151,6 +155,13 @@ final class DataSafetyUpdateRules {
         .toList();
   }
 
+  /**
+   * Compares the old and new PVC templates of each rack that exists before and after the update. A
+   * rack is skipped if no server has used its storage, or if its StatefulSet could not be created.
+   *
+   * @param comparison takes the old and the new PVC templates by volume name, and returns a
+   *     description for each volume to report
+   */
   private static Stream<RuleMatch> claims(
       ValidationInput before,
       ValidationInput after,

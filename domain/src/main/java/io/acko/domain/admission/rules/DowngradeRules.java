@@ -71,6 +71,10 @@ final class DowngradeRules {
                     volume.source() instanceof VolumeSource.PvcTemplate || volume.isHostPath());
   }
 
+  /**
+   * Reports a downgrade that {@link #notAllowed} does not reject, so that the user still gets a
+   * warning.
+   */
   private static Stream<RuleMatch> downgraded(ValidationInput before, ValidationInput after) {
     String then = before.cluster().image();
     String now = after.cluster().image();

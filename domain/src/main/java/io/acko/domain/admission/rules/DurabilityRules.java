@@ -98,8 +98,11 @@ final class DurabilityRules {
   }
 
   /**
-   * Returns the {@code min-cluster-size} that would protect the stored records. The result is empty
-   * if the spec already sets a minimum, or if no minimum is needed.
+   * Returns the smallest {@code min-cluster-size} with which the cluster serves clients only while
+   * each stored record has a replica on a running pod. For example, five pods with two replicas
+   * need a minimum of four, because two stopped pods could hold both replicas of a record.
+   *
+   * <p>The result is empty if the spec already sets a minimum, or if no minimum is needed.
    */
   private static Stream<Integer> missingMinimum(ValidationInput input) {
     ClusterSpec spec = input.cluster();
@@ -117,6 +120,7 @@ final class DurabilityRules {
     return naming(NamespaceDefaults.refusingTtl(input.cluster(), input.names().defaults()));
   }
 
+  /** Returns one match that lists these Aerospike namespaces, or no match for an empty list. */
   private static Stream<RuleMatch> naming(List<String> names) {
     return names.isEmpty()
         ? Stream.empty()

@@ -50,8 +50,9 @@ final class HibernationRules {
   private HibernationRules() {}
 
   /**
-   * Reports the namespaces whose records hibernation would lose. It checks only the update that
-   * turns hibernation on. Other edits in that update are rolled out before the pods stop.
+   * Reports the Aerospike namespaces whose records hibernation would lose, unless the user has
+   * accepted the loss. Only the update that turns hibernation on is checked. The check uses the new
+   * spec, because other edits in that update are rolled out before the pods stop.
    */
   private static Stream<RuleMatch> lostNamespaces(ValidationInput before, ValidationInput after) {
     if (before.cluster().lifecycle().isHibernated()
@@ -78,8 +79,11 @@ final class HibernationRules {
   }
 
   /**
-   * Returns the annotation {@code acko.io/allow-data-loss} as the operator will read it after the
-   * update. A resource that is validated from a file has no generation, so its change ID cannot be
+   * Returns the user's consent to lose data, as the operator will read it after the update. The
+   * annotation {@code acko.io/allow-data-loss} lists Aerospike namespaces and a change ID, which
+   * limits the consent to one change. The ID is computed from the new spec and the next generation.
+   *
+   * <p>A resource that is validated from a file has no generation, so its change ID cannot be
    * computed. In this case, only the namespaces in the annotation are checked.
    */
   private static DataLossOverride override(ValidationInput before, ValidationInput after) {

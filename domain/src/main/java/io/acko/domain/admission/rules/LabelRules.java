@@ -70,7 +70,10 @@ final class LabelRules {
     return KubernetesNameFormat.LABEL_KEY.rejects(key);
   }
 
-  /** Reports each pod label for which the user and the operator set different values. */
+  /**
+   * Reports each pod label for which the user and the operator set different values. The rack label
+   * is reported with any value. Only the labels that {@code keys} selects are checked.
+   */
   private static Stream<RuleMatch> conflictingPodLabels(
       ValidationInput input, Predicate<String> keys) {
     Map<String, String> own = input.names().labels();

@@ -37,6 +37,7 @@ final class NameRules {
   private static Stream<RuleMatch> malformed(ValidationInput input) {
     String name = input.names().cluster().name();
     boolean bad = !name.isEmpty() && KubernetesNameFormat.SERVICE_NAME.rejects(name);
+    // The rule cluster-name-too-long reports a name of more than 63 characters.
     return bad && name.length() <= 63 ? Stream.of(nameField(name).invalid()) : Stream.empty();
   }
 

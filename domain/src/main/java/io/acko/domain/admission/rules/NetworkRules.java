@@ -127,6 +127,17 @@ final class NetworkRules {
         .map(rack::match);
   }
 
+  /**
+   * Reports a network policy that may admit other clients than the user expects. There are two
+   * cases:
+   *
+   * <ul>
+   *   <li>The cluster has a LoadBalancer or NodePort Service, but {@code allowedClients} has no
+   *       {@code ipBlock}.
+   *   <li>{@code allowedClients} is not set. The default then depends on whether this operator or
+   *       the Go operator (ACKO) created the cluster.
+   * </ul>
+   */
   private static Stream<RuleMatch> unlistedClients(ValidationInput input) {
     NetworkSettings network = input.cluster().networking();
     boolean external = !network.externalClients().isEmpty();

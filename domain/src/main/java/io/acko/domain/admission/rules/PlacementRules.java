@@ -44,6 +44,11 @@ final class PlacementRules {
 
   private PlacementRules() {}
 
+  /**
+   * Reports each requirement of {@code replicaPlacement: AcrossRacks} that the spec does not meet.
+   * That setting groups the pods into pairs from different racks, and keeps the two replicas of a
+   * record on one pair.
+   */
   private static Stream<RuleMatch> impossible(ValidationInput input) {
     ClusterSpec spec = input.cluster();
     if (!spec.rackConfig().acrossRacks()) {
@@ -72,6 +77,10 @@ final class PlacementRules {
     return needs.stream().map(need -> RuleMatch.of(PLACEMENT, JsonValue.of("AcrossRacks"), need));
   }
 
+  /**
+   * In a cluster with several racks, reports the first place that could hold all replicas of a
+   * record. The place of a pod is its zone, or its rack if the rack has no zone.
+   */
   private static Stream<RuleMatch> sharedReplicas(ValidationInput input) {
     ClusterSpec spec = input.cluster();
     List<Rack> racks = spec.racks();
@@ -84,7 +93,8 @@ final class PlacementRules {
             .toList();
     int replicas =
         ReplicationFactors.of(spec).byNamespace().values().stream().min(Integer::compare).orElse(2);
-    // Only the two pods of a pair share partitions.
+    // Group the pods that can hold replicas of the same record. With AcrossRacks, each pair of pods
+    // is a group. Otherwise all pods form one group.
     return places.stream()
         .gather(Gatherers.windowFixed(spec.rackConfig().acrossRacks() ? 2 : ClusterSpec.MAX_SIZE))
         .flatMap(
@@ -100,6 +110,11 @@ final class PlacementRules {
         .orElse("rack " + rack.id());
   }
 
+  /**
+   * A new cluster gets defaults for anti-affinity, resource requests and host network addresses. A
+   * cluster that the Go operator created does not get them. For such a cluster, this method reports
+   * the settings that the user should add.
+   */
   private static Stream<RuleMatch> missingDefaults(ValidationInput input) {
     ClusterSpec spec = input.cluster();
     List<String> settings = new ArrayList<>();

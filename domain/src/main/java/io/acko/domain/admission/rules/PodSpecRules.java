@@ -17,8 +17,8 @@ final class PodSpecRules {
   private static final Set<String> DNS_POLICIES = Set.of(HOST_DNS, "ClusterFirst", "Default");
 
   /**
-   * A shorter grace period causes a warning, because the server has to flush its data between
-   * SIGTERM and SIGKILL.
+   * The shortest termination grace period that causes no warning. The server needs time to flush
+   * its data between SIGTERM and SIGKILL.
    */
   private static final int MIN_GRACE_SECONDS = 30;
 

@@ -106,6 +106,11 @@ final class PvcRules {
     return field.text().isPresent() && method(field).isEmpty();
   }
 
+  /**
+   * Reports the PVC volumes of existing racks that had no init or wipe method before the update,
+   * and have one now. That is too late: the operator erases only PVCs whose template it marked when
+   * it created the StatefulSet.
+   */
   private static Stream<RuleMatch> late(ValidationInput before, ValidationInput after) {
     ClusterSpec was = before.cluster();
     ClusterSpec is = after.cluster();

@@ -74,8 +74,9 @@ final class RackRules {
   private static Stream<RuleMatch> missing(ValidationInput input) {
     SpecField config = input.spec().at("rackConfig");
     SpecField racks = config.at("racks");
-    // Allow maxIgnorablePods without racks. The status recommends that field as a remedy, and
-    // having to add a rack for it would replace every pod.
+    // A rackConfig may omit the racks if it sets maxIgnorablePods. The status can advise the user
+    // to set that field. If a cluster without racks had to add a rack to follow this advice, every
+    // pod would be replaced.
     boolean needsRacks = racks.isPresent() || !config.at("maxIgnorablePods").isPresent();
     return config.isPresent()
             && needsRacks

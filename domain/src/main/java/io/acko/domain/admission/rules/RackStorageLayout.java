@@ -15,16 +15,22 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The storage that a rack's Aerospike configuration uses, together with the volumes of its pods.
+ * One rack as the validation rules see it: its parsed Aerospike configuration and the volumes of
+ * its pods. Rules also use this record to read settings that are unrelated to storage.
  *
- * @param rack the index of the rack in the list
+ * @param rack the index of the rack in the list of racks, not its ID
  * @param root the rack's parsed configuration
  */
 record RackStorageLayout(
     ValidationInput input, int rack, ParsedConfigSection root, Storage storage) {
   private static final String ENGINE = "storage-engine";
 
-  /** A file, device or directory, with the path of the spec field in which it is configured. */
+  /**
+   * A file, device or directory that the Aerospike configuration names.
+   *
+   * @param path the path of the spec field that names it
+   * @param name its path in the container, such as {@code /opt/aerospike/data/test.dat}
+   */
   record DataPath(String path, String name) {
     RuleMatch match(Object... more) {
       return RuleMatch.of(path, JsonValue.of(name), more);
@@ -105,8 +111,8 @@ record RackStorageLayout(
   }
 
   /**
-   * Returns whether the value is valid. An invalid value was never in use, so the user may change
-   * it.
+   * Returns whether the configuration validator has found no error in this value. Rules that forbid
+   * changing a value skip an invalid old value, because no server has used it.
    */
   boolean isValid(ConfigValue entry) {
     return ValidationFinding.errors(input.configFindings()).stream()

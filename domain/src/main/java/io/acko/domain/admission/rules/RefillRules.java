@@ -42,8 +42,12 @@ final class RefillRules {
   private RefillRules() {}
 
   /**
-   * Returns the rules that apply when the field at {@code path} is set to {@code value}, and so
-   * requests a refill.
+   * Returns the three rules for one of the fields that can request a refill.
+   *
+   * @param id the prefix of the rule IDs
+   * @param path the path of the field
+   * @param value the value with which the field requests a refill
+   * @param applies a further condition; the rules report nothing unless it is true
    */
   private static Stream<ValidationRule> requirements(
       String id, String path, String value, Predicate<ValidationInput> applies) {
@@ -80,6 +84,10 @@ final class RefillRules {
                     .flatMap(field -> withoutSpareNode(input).map(name -> field.invalid(name)))));
   }
 
+  /**
+   * Returns the Aerospike namespaces that have too few pods for a refill, which needs more pods
+   * than replicas. A cluster with one pod is reported by {@link #tooFewPods} instead.
+   */
   private static Stream<String> withoutSpareNode(ValidationInput input) {
     ClusterSpec spec = input.cluster();
     if (spec.size() <= 1) {
@@ -105,6 +113,10 @@ final class RefillRules {
             name -> ReplicationFactors.of(input.cluster()).byNamespace().getOrDefault(name, 2) < 2);
   }
 
+  /**
+   * Reports a cluster that is too small to run without the pod that is being refilled. At least one
+   * pod must remain, or {@code min-cluster-size} pods if that is more.
+   */
   private static Stream<RuleMatch> tooFewPods(ValidationInput input, SpecField field) {
     ClusterSpec spec = input.cluster();
     int others = Math.max(1, ServerConfig.minClusterSize(spec).orElse(1));

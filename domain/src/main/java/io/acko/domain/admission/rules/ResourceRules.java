@@ -16,8 +16,9 @@ final class ResourceRules {
   private static final List<String> NAMES = List.of("cpu", "memory");
 
   /**
-   * Matches an amount of memory with the suffix {@code m} (millibytes). It matches only amounts
-   * below a megabyte, because Kubernetes itself prints 1.2Gi as 1288490188800m.
+   * Matches an amount of memory such as {@code 512m}, where the user probably meant {@code 512Mi}.
+   * The suffix {@code m} means thousandths of a byte. Amounts of a megabyte or more do not match,
+   * because they can be correct: Kubernetes itself prints 1.2Gi as 1288490188800m.
    */
   private static final Pattern MILLIBYTES = Pattern.compile("(?!0+m)\\d{1,9}(\\.\\d+)?m");
 

@@ -50,8 +50,10 @@ public final class RuleCatalog {
           .toList();
 
   /**
-   * The IDs of the update rules that also compare the spec with the last applied spec. These rules
-   * protect state in running servers, PVCs and StatefulSets.
+   * The IDs of the update rules that also run in a reconcile. An update rule compares a new spec
+   * with an old spec. In admission, the old spec is the stored one. A reconcile takes the old spec
+   * from the status, normally the last applied spec. These rules protect state in running servers,
+   * PVCs and StatefulSets.
    */
   private static final Set<String> CHECKED_AGAINST_APPLIED_SPEC =
       Set.of(
@@ -69,7 +71,10 @@ public final class RuleCatalog {
 
   private RuleCatalog() {}
 
-  /** Returns the findings for the input as an update of the last applied spec. */
+  /**
+   * Runs only the rules in {@link #CHECKED_AGAINST_APPLIED_SPEC}. The caller provides the old spec
+   * in {@link ValidationInput#before}.
+   */
   public static List<ValidationFinding> sinceLastApplied(ValidationInput input) {
     return ALL.stream()
         .filter(rule -> CHECKED_AGAINST_APPLIED_SPEC.contains(rule.id()))

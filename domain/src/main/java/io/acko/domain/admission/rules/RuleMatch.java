@@ -9,7 +9,8 @@ import java.util.List;
 /**
  * A field that violates a rule.
  *
- * @param value the offending value as text; empty if the field is missing
+ * @param value the offending value as text; empty if the field is missing, or if the rule does not
+ *     report the value
  * @param arguments the arguments of the rule's message and fix, in order
  */
 public record RuleMatch(String path, String value, List<String> arguments) {
@@ -25,7 +26,10 @@ public record RuleMatch(String path, String value, List<String> arguments) {
     return new RuleMatch(path, text, words);
   }
 
-  /** Reports a missing value. */
+  /**
+   * Reports a field without a value. Either the field is missing, or the finding should not contain
+   * its value. The {@code words} are the only message arguments.
+   */
   public static RuleMatch missing(String path, Object... words) {
     return new RuleMatch(path, "", texts(words));
   }

@@ -92,6 +92,11 @@ final class ServerPathRules {
             .flatMap(lua -> missing(rack, lua, trimmed(lua.name()))));
   }
 
+  /**
+   * Reports a Lua directory that also holds a data file or the system metadata. The server deletes
+   * the files in that directory at each start. Only data that would otherwise outlive the pod is
+   * reported.
+   */
   private static Stream<RuleMatch> erasedWithLua(RackStorageLayout rack) {
     return setting(rack, "mod-lua", "user-path")
         .flatMap(
@@ -166,6 +171,7 @@ final class ServerPathRules {
     return value.map(one -> new DataPath(rack.path(one.path()), one.text())).stream();
   }
 
+  /** Returns the log destinations of one type, such as {@code file} or {@code syslog}. */
   private static Stream<ParsedConfigSection> sinks(RackStorageLayout rack, String type) {
     return rack.root().stanzas("logging").stream().flatMap(all -> all.stanzas(type).stream());
   }

@@ -49,6 +49,7 @@ final class ServerProcessRules {
                   + "tuned for Aerospike",
               "remove it, or schedule the pods only on tuned Kubernetes nodes",
               service(
+                  // Without an admin section, the rule config-admin-enforced applies instead.
                   (rack, enforced) ->
                       enforced.canonical().equals("true")
                           && rack.network("admin").findAny().isPresent(),
@@ -85,6 +86,10 @@ final class ServerProcessRules {
 
   private ServerProcessRules() {}
 
+  /**
+   * Returns a check of the named settings in the {@code service} section of each rack's Aerospike
+   * configuration. The check skips a value that already has a configuration error.
+   */
   private static Function<ValidationInput, Stream<RuleMatch>> service(
       BiPredicate<RackStorageLayout, ConfigValue> violates, String... names) {
     return RackStorageLayout.each(
@@ -109,6 +114,7 @@ final class ServerProcessRules {
     return pod.serverSecurityContext().isTrue("privileged")
         && rack.entry(List.of("network", "service"), "address")
             .filter(one -> AddressKind.of(one.text(), pod.hostNetwork()) == AddressKind.PER_POD)
+            // PER_POD also includes placeholders such as MY_POD_IP, which are not interfaces.
             .filter(one -> !one.text().contains("MY_"))
             .isPresent();
   }

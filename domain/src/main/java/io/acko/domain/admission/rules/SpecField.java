@@ -103,7 +103,11 @@ public record SpecField(String path, JsonValue value) {
     return new RuleMatch(path, invalid().value(), missing(arguments).arguments());
   }
 
-  /** Reports this field as missing, with only the given message arguments. */
+  /**
+   * Reports this field without a value, and with only the given message arguments. Rules use this
+   * method for a missing field, and also for a field that is set if the finding should not contain
+   * its value.
+   */
   public RuleMatch missing(Object... words) {
     return RuleMatch.missing(path, words);
   }
