@@ -14,9 +14,9 @@ import io.acko.domain.spec.ClusterKey;
 
 /**
  * Completes an observed cluster before it is reconciled. First, it reads back what the operator has
- * recorded on the cluster's objects: the defaults that the cluster uses, and the copies that
- * replace lost parts of the status. Then it fills the unset fields of the spec from the cluster's
- * template.
+ * recorded on the cluster's objects: the defaults that the cluster uses, and backup copies of parts
+ * of the status, which are used if the status has lost those parts. Then it fills the unset fields
+ * of the spec from the cluster's template.
  */
 public final class TemplateResolvingObserver implements ClusterObserver {
   private static final ReadResult<JsonObject> NONE = new ReadResult.NotFound<>();

@@ -26,7 +26,11 @@ public record ChangeRisk(Type type, String where, String what) {
     EXISTING
   }
 
-  /** Returns this risk for a user who allows data loss in these Aerospike namespaces. */
+  /**
+   * Applies the user's consent to lose data in these Aerospike namespaces. There, {@link
+   * Type#NEEDS_CONSENT} becomes {@link Type#DATA_LOSS}, because the operator would no longer wait.
+   * Any other risk is returned unchanged.
+   */
   ChangeRisk withConsentFor(Collection<String> namespaces) {
     boolean isAllowed = namespaces.stream().anyMatch(name -> where.equals("namespace " + name));
     return type == Type.NEEDS_CONSENT && isAllowed

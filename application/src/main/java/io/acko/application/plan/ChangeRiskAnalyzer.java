@@ -91,6 +91,11 @@ public final class ChangeRiskAnalyzer {
             });
   }
 
+  /**
+   * Adds the risk for a namespace that resolves conflicts by generation: when a pod returns, its
+   * old copy of a record can replace a newer one. If the cluster already has this risk and the
+   * change restarts no pod, the risk is reported only as existing.
+   */
   private void staleCopyWins(String namespace, boolean restarts) {
     boolean exists =
         before.size() > 1

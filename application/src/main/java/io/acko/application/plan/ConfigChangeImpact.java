@@ -66,8 +66,10 @@ public record ConfigChangeImpact(int rack, List<String> pods, Optional<ConfigUpd
   }
 
   /**
-   * Handles a pod whose configuration is known only from the stored spec. The edit overwrites that
-   * spec, so the operator cannot compute a dynamic change and restarts the pod.
+   * Returns the change for a pod whose configuration is known only from the stored spec. The
+   * preview can still read that spec, but the user's edit will overwrite it. The operator will then
+   * not know which parameters differ, so it will restart the pod instead of changing them
+   * dynamically.
    */
   private static Optional<ConfigUpdate> fromStoredSpec(
       ClusterResource stored, ObservedPod pod, ClusterSpec desired, ServerConfig next) {

@@ -50,6 +50,7 @@ public final class DeletedRecordRisks {
     if (!has(pods, PodImpact.Action.RESTART)) {
       return Stream.empty();
     }
+    // The namespaces in which a requested refill is not possible until the user allows data loss.
     List<String> kept = PlannedRefills.prevented(cluster, now);
     if (!kept.isEmpty()) {
       // The command that allows data loss is omitted in a simulation, because its change ID would
@@ -61,6 +62,8 @@ public final class DeletedRecordRisks {
                   ? ""
                   : ". Before you apply the change, " + DataLossOverride.of(resource).hint(kept)));
     }
+    // If a namespace has too few pods for a refill and was not reported above, the user has allowed
+    // data loss for it.
     List<ChangeRisk> accepted =
         DeletedRecords.withoutSpareNode(resource.spec(), resource.names())
             .map(

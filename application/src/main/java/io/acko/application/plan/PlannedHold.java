@@ -32,11 +32,15 @@ public record PlannedHold(String pod, Optional<Duration> deadline, List<Namespac
    * What the hold means for the records of one namespace.
    *
    * @param runningCopies how many copies of the pod's records the other nodes have
-   * @param refilled whether the pod empties its own copy meanwhile
+   * @param refilled whether the pod restarts with empty storage, and gets its records back from the
+   *     other nodes
    */
   public record Namespace(String name, int runningCopies, boolean onlyInMemory, boolean refilled) {}
 
-  /** Returns the hold for the restart in this context; empty if the servers copy at once. */
+  /**
+   * Returns the hold for the restart in this context; empty if the other nodes would start to copy
+   * the pod's records immediately.
+   */
   static Optional<PlannedHold> of(SafetyContext restart, ClusterCapacity cluster) {
     if (MigrationHold.desired(restart.observed(), cluster).isZero()
         || restart.effect().endsStall()

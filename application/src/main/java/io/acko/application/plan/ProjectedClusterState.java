@@ -27,7 +27,7 @@ import java.util.TreeSet;
  * Predicts the observed state right after the API server has accepted a plan.
  *
  * <p>The reactions of controllers, pods and Aerospike nodes are not predicted, except that a
- * preflight is assumed to pass.
+ * preflight pod (a pod that tests the change) is assumed to become ready.
  */
 public final class ProjectedClusterState {
   private ProjectedClusterState() {}
@@ -44,6 +44,7 @@ public final class ProjectedClusterState {
         case WriteStep.PatchMetadata(_, MetadataPatch patch, _) ->
             cluster = cluster.withResource(patched(cluster.resource(), patch));
         case WriteStep.Delete(ObjectRef target, _, _) -> cluster = without(cluster, target);
+        // A fence is a write whose only purpose is to change the resourceVersion.
         case WriteStep.Annotate note when note.isFence() -> {}
         case WriteStep.Scale _,
             WriteStep.RestartPod _,

@@ -33,12 +33,15 @@ public record RolloutForecast(
     holds = List.copyOf(holds);
   }
 
-  /** Returns the stop-writes limits that the change would reach, or exceed further. */
+  /**
+   * Returns the limits at which Aerospike stops accepting writes, and which the change would reach
+   * or exceed further. Steps in which a hold of migrations prevents this are left out.
+   */
   public List<Usage> stoppingWrites() {
     return stopWritesBreaches(step -> !step.isHeld());
   }
 
-  /** Returns the deadline of the holds; empty if there is no hold, or the spec sets no deadline. */
+  /** Returns how long a hold may last; empty if there is no hold, or the spec sets no limit. */
   public Optional<Duration> holdDeadline() {
     return holds.stream().findFirst().flatMap(PlannedHold::deadline);
   }

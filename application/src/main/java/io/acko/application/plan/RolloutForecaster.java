@@ -59,7 +59,12 @@ public final class RolloutForecaster {
         new Reading.Known<>(List.of()), waits(next).toList(), List.of(), List.of());
   }
 
-  /** Returns the forecast for a change from the stored spec. */
+  /**
+   * Returns the forecast for a change from the stored spec.
+   *
+   * @param simulated whether the observed cluster is a simulation. It lacks the user's records, so
+   *     its usage is treated as unknown
+   */
   public RolloutForecast from(ClusterSpec stored, boolean simulated) {
     Reading<ClusterCapacity> usage =
         simulated
@@ -109,6 +114,7 @@ public final class RolloutForecaster {
         : new Reading.Unknown<>(String.join(", ", silent) + " did not respond to this machine");
   }
 
+  /** Returns whether the cluster must resume from hibernation before the change is applied. */
   private boolean resumesFirst() {
     return context.observed().resource().hasStoppedForHibernation();
   }
@@ -172,6 +178,13 @@ public final class RolloutForecaster {
     return pods.stream().anyMatch(pod -> pod.stops() && pod.pod().equals(name));
   }
 
+  /**
+   * Returns the record evictions and rejected writes that one step would cause. Rejected writes are
+   * listed here only if the step changes the limits and the user has allowed data loss in that
+   * Aerospike namespace.
+   *
+   * @param isSpecHeld whether the operator would not apply the spec until the user allows data loss
+   */
   private List<ChangeRisk> risks(Assessment step, boolean isSpecHeld) {
     List<ChangeRisk> risks = new ArrayList<>();
     for (Usage breach : step.breaches()) {

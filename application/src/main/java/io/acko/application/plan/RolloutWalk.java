@@ -29,8 +29,9 @@ import java.util.Optional;
 
 /**
  * Simulates a spec change step by step for {@code acko plan}, in the order in which the operator
- * would carry it out. Each step, such as a pod's restart, starts from the usage that the earlier
- * steps leave. The operator's own safety checks decide whether the step would wait.
+ * would carry it out. Each step, such as a pod's restart, starts from the storage and memory usage
+ * that is predicted after the earlier steps. The operator's own safety checks decide whether the
+ * step would wait.
  */
 final class RolloutWalk {
   private final SafetyContext context;
@@ -62,7 +63,7 @@ final class RolloutWalk {
       disrupt("Hibernation", DisruptionRequest.hibernate(hibernated));
     }
     removals().forEach(this::remove);
-    // A restart on demand comes after every change of the spec.
+    // On-demand restarts come last, when all changes of the spec have been applied.
     restarts().stream().filter(pod -> !isOutdated(pod)).forEach(this::restart);
   }
 
@@ -93,6 +94,7 @@ final class RolloutWalk {
     }
   }
 
+  /** Simulates setting the replication factors of the spec on the running Aerospike nodes. */
   private ClusterCapacity setFactors(ClusterCapacity cluster) {
     Assessment step = new CapacityFacts(context, cluster).ofReplicas();
     Map<String, Integer> factors = step.after().replicas();
@@ -117,8 +119,10 @@ final class RolloutWalk {
         cluster
             .with(cluster.layout().withMore(added).with(added, this::created))
             .starting(added, node -> node.restarted(List.of()));
-    // A new server would repeat an earlier record eviction, so the operator resets that eviction's
-    // cutoff before a scale-up. If it cannot, the first reconcile already reports a wait.
+    // Aerospike remembers the cutoff time of its last record eviction. A server that starts repeats
+    // that eviction, also on records that were written later. The operator therefore resets the
+    // cutoff before a scale-up, and this loop assumes that the reset succeeds. If the reset is not
+    // possible, the first reconcile already reports a wait.
     for (Usage breach : step.breaches()) {
       if (breach.limit() == Limit.EVICTION_CUTOFF
           && !context.dataLossOverride().covers(breach.namespace())) {
@@ -140,6 +144,7 @@ final class RolloutWalk {
   }
 
   private NodeCapacity reconfigured(NodeCapacity node, ConfigChangeImpact impact) {
+    // A pod that restarts anyway gets only the settings that its restart depends on.
     boolean whole = impact.avoidsRestart() && !restarts().contains(node.pod());
     List<DynamicSetting> settings =
         impact
@@ -154,8 +159,8 @@ final class RolloutWalk {
   }
 
   /**
-   * Simulates the restart of one pod. Batches need no simulation, because the operator shrinks a
-   * batch that does not fit, down to a single pod.
+   * Simulates the restart of one pod. Batches need no simulation, because the operator restarts
+   * fewer pods at once, down to a single pod, if the other nodes lack the room for a whole batch.
    */
   private void restart(String pod) {
     boolean followsUpdatedPod =
@@ -184,6 +189,10 @@ final class RolloutWalk {
     capacity = capacity.map(this::scaleUp);
   }
 
+  /**
+   * Simulates one step that stops pods. Records its waits, downtime and migration holds, and
+   * updates the predicted capacity for the next step.
+   */
   private void disrupt(String description, DisruptionRequest request) {
     SafetyContext judged = context.with(Effect.of(request, context));
     LaterDisruption disruption = new LaterDisruption(judged, capacity);

@@ -80,16 +80,16 @@ public final class ReconcileLoop extends WorkLoop<ClusterKey> {
   @Override
   void start(ClusterKey key) {
     polls.remove(key);
-    // Read the memory here and not in the task. A task that waited for this lock would be invisible
-    // to the executor's check for saturation.
+    // memoryOf needs the lock of this loop, so call it before the task starts. If the task had to
+    // wait for the lock, executor.isSaturated() would not count that task.
     ReconcileMemory memory = memoryOf(key);
     executor.start(key, () -> ended(key, reconcile.run(key, memory)));
   }
 
   /**
-   * Polls all clusters together, because a CPU wake-up costs more than a poll. A cluster whose last
-   * poll has not ended is skipped. Otherwise polls would accumulate ahead of reconciles when CPU is
-   * short.
+   * Starts the polls of all clusters at the same moment, because waking the CPU separately for each
+   * cluster would cost more than the polls themselves. A cluster whose last poll has not ended is
+   * skipped. Otherwise polls would accumulate ahead of reconciles when CPU is short.
    */
   @Override
   Requeue startPolls(Instant now) {

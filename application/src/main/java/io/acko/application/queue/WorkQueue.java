@@ -29,7 +29,11 @@ final class WorkQueue<K extends Comparable<K>> {
    */
   static final Duration CLOCK_STEP_THRESHOLD = Duration.ofSeconds(5);
 
-  /** The longest timer. It bounds the delay after the wall clock jumps forward. */
+  /**
+   * The longest time for which a loop sleeps on its timer. If the wall clock jumps forward,
+   * resources become due before the timer fires. This limit ensures that the loop notices them
+   * soon.
+   */
   static final Duration MAX_TIMER = Duration.ofMinutes(1);
 
   /**
@@ -45,6 +49,8 @@ final class WorkQueue<K extends Comparable<K>> {
       new TreeSet<>(Comparator.comparing(DueTime<K>::at).thenComparing(DueTime::key));
 
   private final Duration spacing;
+
+  /** The latest time that the queue has seen. It is used to detect that the clock was set back. */
   private Instant latest = Instant.MIN;
 
   /**
@@ -92,6 +98,7 @@ final class WorkQueue<K extends Comparable<K>> {
       return new Entry(requeue.at(), /* running= */ false, dirty, triggered, started);
     }
 
+    /** Sets the due time, unless the entry already has an earlier one. */
     Entry dueAt(Instant time) {
       boolean sooner = due.filter(now -> !now.isAfter(time)).isPresent();
       return sooner ? this : new Entry(Optional.of(time), running, dirty, triggered, started);
@@ -226,6 +233,11 @@ final class WorkQueue<K extends Comparable<K>> {
     return !entry.running() && entry.due().filter(due -> !due.isAfter(now)).isPresent();
   }
 
+  /**
+   * Returns when a changed resource is due. This is normally after the debounce delay. If a change
+   * also triggered the previous reconcile, at least {@code spacing} must pass between the starts of
+   * the two reconciles.
+   */
   private Instant afterChange(Entry entry, Instant now) {
     Instant debounced = now.plus(DEBOUNCE);
     if (!entry.triggered()) {

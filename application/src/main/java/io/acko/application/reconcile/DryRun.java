@@ -26,7 +26,9 @@ final class DryRun {
 
   /**
    * Returns the steps to check. A single object needs no dry run, because its write is atomic. The
-   * exception is a preflight pod: see {@link #preflightRejections}.
+   * exception is a preflight pod, which tests a change. It is checked even if it is the only
+   * object, because the planner needs to know whether admission refuses it (see {@link
+   * #preflightRejections}).
    */
   static List<WriteStep.Apply> of(ReconcilePlan plan) {
     List<WriteStep.Apply> objects =
@@ -67,9 +69,14 @@ final class DryRun {
   }
 
   /**
-   * Returns whether the whole plan must be dropped because a StatefulSet cannot be written. In a
-   * new cluster, the other steps would leave the cluster partly created. In an existing cluster,
-   * steps such as the PDB update would follow the rejected spec.
+   * Returns whether the whole plan must be dropped because a StatefulSet cannot be written. The
+   * plan is dropped in two cases:
+   *
+   * <ul>
+   *   <li>The cluster is new. The other steps would leave it partly created.
+   *   <li>The plan has protective steps, such as the PDB update. They were computed for the
+   *       rejected spec.
+   * </ul>
    */
   static boolean invalidatesPlan(ReconcileDecision decision, List<WriteStep> excluded) {
     List<PlannedStep> steps = decision.plan().planned();

@@ -27,6 +27,7 @@ public sealed interface IoResponse {
   /** Why the dry run rejected an object. */
   record Rejection(ObjectRef object, Failure failure) {}
 
+  /** The facts that show whether the pods that are about to stop could start again. */
   record SuccessorsChecked(SuccessorFacts facts) implements IoResponse {}
 
   record VersionsRead(Result result) implements IoResponse {}

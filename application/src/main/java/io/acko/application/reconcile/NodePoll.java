@@ -22,8 +22,8 @@ import java.util.SortedMap;
 public final class NodePoll {
   /**
    * The time between polls. With this interval, a change is reported within 15 s even if three
-   * requests time out: in the previous reconcile, in the poll, and in the reconcile that the poll
-   * starts.
+   * requests to the nodes time out. These are the requests of the previous reconcile, of the poll,
+   * and of the reconcile that the poll starts.
    */
   public static final Duration INTERVAL = Duration.ofSeconds(8);
 
@@ -54,8 +54,9 @@ public final class NodePoll {
   public boolean detectsChange(AerospikeInfoReader reader) {
     ObservedCluster now =
         observed.withNodes(reader.read(observed.queriedServers(), ReconcileTimeouts.NODE_REQUEST));
-    // Compare at the time of the last reconcile. A fault that merely expires is left to the
-    // periodic reconcile.
+    // The service state lists faults in serving clients, and some faults expire with time. Pass the
+    // time of the last reconcile, so that an expiry alone does not count as a change. The periodic
+    // reconcile handles expired faults.
     ServiceState service = observed.aerospike().service();
     return !summary(now.withServiceSince(service, service.at()), reported).equals(summary);
   }

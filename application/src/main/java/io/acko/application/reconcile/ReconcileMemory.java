@@ -14,12 +14,19 @@ import java.util.Optional;
  * The state that one reconcile of a cluster passes to the next. It is not persisted: a new process
  * lists all objects, and that list is newer than any earlier write.
  *
- * @param resource the cluster resource as it was when its status write began to back off. It is
- *     kept to detect an edit by the user
+ * @param guard makes the next reconcile wait until the informer caches show the earlier writes
+ * @param resource the cluster resource as it was when the backoff of its status writes began. It is
+ *     kept to detect whether the user has edited the resource since then
  * @param usedTokens force-reconcile annotations that have already caused a retry, but could not be
  *     removed
  * @param cache the validation result and the manifests of the last plan
  * @param retries the writes that are backing off
+ * @param unsavedTrial the result of a trial (the single retry that an open circuit breaker allows),
+ *     if it could not be written to the status
+ * @param firstKeyReading since when all pods have reported the current Aerospike cluster key, which
+ *     changes whenever a node joins or leaves
+ * @param service the ways in which the Aerospike nodes refuse client requests or drop records. This
+ *     is not a Kubernetes Service
  */
 @Provisional(only = {"EMPTY"})
 public record ReconcileMemory(

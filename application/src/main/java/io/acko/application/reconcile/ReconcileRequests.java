@@ -76,8 +76,10 @@ final class ReconcileRequests {
   }
 
   /**
-   * Returns an object whose last write the caches do not show yet, and forgets the writes that they
-   * do show.
+   * Checks whether the informer caches show the operator's earlier writes. The writes that are
+   * visible are no longer tracked.
+   *
+   * @return an object whose last write is not visible yet, if there is one
    */
   Optional<ObjectRef> unseenWrite(ObservedCluster cached) {
     guard = guard.afterObserving(cached);

@@ -37,8 +37,9 @@ public final class Injectors {
 
   static {
     LINE_NUMBERS.setLevel(Level.OFF);
-    // By default Guice defines classes with sun.misc.Unsafe, about which the JVM warns. A child
-    // class loader leaves method interception available to other injectors in this JVM.
+    // By default Guice defines classes with sun.misc.Unsafe, which causes a JVM warning. CHILD
+    // makes Guice use a child class loader instead. The property also affects other injectors in
+    // this JVM, and with this value they can still use method interception.
     System.getProperties().putIfAbsent("guice_custom_class_loading", "CHILD");
   }
 
@@ -69,7 +70,8 @@ public final class Injectors {
             bindings(own)
                 .filter(binding -> OverrideCheck.isPort(binding.getKey()))
                 .forEach(binding -> bindAsBuiltIn(binder, binding, check));
-    // A user's modules may rely on Guice's defaults, such as just-in-time bindings.
+    // STRICT is left out here, because a user's modules may rely on Guice's defaults, such as just-
+    // in-time bindings.
     Injector injector =
         Guice.createInjector(
             Stage.PRODUCTION,

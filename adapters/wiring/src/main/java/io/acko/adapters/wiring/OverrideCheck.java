@@ -25,8 +25,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Rejects the bindings of a user's modules that would have no effect, or would replace something
- * other than a port. Guice itself accepts a binding that nothing injects.
+ * Checks the Guice modules with which a user replaces adapters of the operator. A binding is
+ * rejected if it would have no effect, or would replace something other than a port interface.
+ * Guice itself does not report an unused binding.
  */
 final class OverrideCheck {
   private static final String PORT_PACKAGES = "io.acko.application.port.";
@@ -38,6 +39,7 @@ final class OverrideCheck {
   private final Set<Key<?>> ownKeys;
   private final Set<Key<?>> calledPorts;
 
+  /** Creates the check for the operator's bindings ({@code own}) and the user's ({@code users}). */
   OverrideCheck(List<Element> own, List<Element> users) {
     this.users = users;
     this.userSources = sources(users);
@@ -89,7 +91,8 @@ final class OverrideCheck {
    * Fails if a user's binding seems meant for the operator, but is never injected. Examples are a
    * binding of a use case, or of a subtype of a port.
    *
-   * @param bindings all bindings of the injector, because a user's class may be bound just in time
+   * @param bindings all bindings of the injector, including the just-in-time bindings that Guice
+   *     may have created for the user's classes
    */
   void requireInjected(Map<Key<?>, Binding<?>> bindings) {
     Deque<Key<?>> pending = new ArrayDeque<>(calledPorts);

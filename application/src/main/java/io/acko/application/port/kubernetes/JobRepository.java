@@ -12,8 +12,9 @@ import io.acko.domain.spec.Uid;
 public interface JobRepository {
 
   /**
-   * Reads a Job, and then the pods with the owner's {@code BackupJob.OWNER_UID_LABEL}. This read
-   * must not use a cache, because the operator starts the next Job if it finds no Job and no pod.
+   * Reads a Job, and then the pods whose label {@code BackupJob.OWNER_UID_LABEL} has the value
+   * {@code owner}. This read must not use a cache, because the operator starts the next Job if it
+   * finds no Job and no pod.
    */
   Reading<ObservedJob> read(String namespace, String name, Uid owner);
 

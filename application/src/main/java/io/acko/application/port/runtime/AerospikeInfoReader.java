@@ -15,8 +15,8 @@ public interface AerospikeInfoReader {
   /**
    * Queries all nodes in parallel. Never throws.
    *
-   * @param nodes the nodes that should form one cluster; their number is the size for {@code
-   *     cluster-stable}
+   * @param nodes the nodes that should form one cluster. Their number is passed to the info command
+   *     {@code cluster-stable} as the expected cluster size
    * @param timeout the timeout for all nodes together
    * @return one reading per pod
    */

@@ -14,7 +14,8 @@ public interface CertificateMetrics {
   /**
    * Reports the certificates in use. Never throws.
    *
-   * @param validities the validity of each certificate, by its role
+   * @param validities the validity of each certificate, by its role: {@code serving}, or {@code
+   *     authority} for the CA
    */
   void report(SortedMap<String, Validity> validities);
 }

@@ -57,7 +57,8 @@ final class Flags {
         "--audit-policy-file=" + files.auditPolicy(),
         "--audit-log-path=" + files.auditLog(),
         "--audit-log-mode=blocking",
-        // Log rotation would invalidate saved positions.
+        // A large size avoids log rotation, which would invalidate the byte positions that tests
+        // get from AuditLog.mark().
         "--audit-log-maxsize=" + AUDIT_LOG_MEGABYTES);
   }
 

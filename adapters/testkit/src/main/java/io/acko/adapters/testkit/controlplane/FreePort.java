@@ -8,7 +8,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Finds free ports below the ephemeral range, so that a stopped server can bind its port again. */
+/**
+ * Finds free ports below the ephemeral range. The kernel does not assign these ports to outgoing
+ * connections, so a server that was stopped can bind the same port again.
+ */
 public final class FreePort {
   private static final int LOWEST = 20_000;
   private static final int BEYOND = 30_000;

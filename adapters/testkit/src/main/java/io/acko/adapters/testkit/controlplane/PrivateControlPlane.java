@@ -10,8 +10,9 @@ public final class PrivateControlPlane {
   private PrivateControlPlane() {}
 
   /**
-   * Starts the control plane, which the caller must close. Skips the test if the programs are not
-   * on the PATH, because no other kind of control plane accepts flags.
+   * Starts the control plane, which the caller must close. Only a control plane of local processes
+   * accepts custom flags. The test is therefore skipped if one of its programs, such as etcd or
+   * kube-apiserver, is not on the PATH.
    */
   public static ControlPlane start(UnaryOperator<List<String>> apiServerFlags) {
     List<String> missing = LocalControlPlane.missingPrograms();

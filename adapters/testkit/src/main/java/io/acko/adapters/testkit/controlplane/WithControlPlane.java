@@ -11,11 +11,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Marks tests that need a real control plane, and injects the shared {@link ControlPlane} into
- * their parameters. Without a control plane, the tests are skipped, or fail with {@code
- * -Dcontrol-plane.required=true}.
+ * their parameters. Without a control plane, the tests are skipped. If {@code
+ * -Dcontrol-plane.required=true} is set, they fail instead.
  *
- * <p>The tests belong to the full tier. A test of another tier uses {@link ControlPlaneExtension}
- * directly.
+ * <p>This annotation also puts the tests into the test tier {@code full}, with a JUnit tag. A test
+ * of another tier uses {@link ControlPlaneExtension} directly.
  */
 @Documented
 @Inherited

@@ -104,7 +104,11 @@ final class ContainerStatusFactory {
     return new ContainerStateBuilder().withNewWaiting(message, reason).build();
   }
 
-  /** The log appears in the status only with {@code FallbackToLogsOnError}. */
+  /**
+   * Returns the termination message of a container. The init container that copies the
+   * configuration reports the hash of that configuration. Any other container reports its log, but
+   * only if it failed and has the policy {@code FallbackToLogsOnError}.
+   */
   private @Nullable String terminationMessage(ContainerPhase.End end, Container container) {
     if (ObjectNames.INIT_CONTAINER.equals(container.getName())) {
       return progress.copiedHash();

@@ -24,7 +24,10 @@ final class MountedConf {
     this.client = client;
   }
 
-  /** Returns the files by name, or empty if none of the pod's ConfigMaps exists. */
+  /**
+   * Returns the files by name, or empty if none of the pod's ConfigMaps exists. A preflight pod,
+   * which tests a change, gets its files from its annotations instead.
+   */
   Optional<Map<String, String>> files(Pod pod) {
     JsonObject annotated =
         PodFiles.annotated(

@@ -10,7 +10,8 @@ import java.util.function.Predicate;
 /**
  * Fault injection hooks for simulated pods.
  *
- * @param behaviour the network behaviour of a pod's server, polled about every second
+ * @param behaviour the network behaviour of a pod's server, polled at the interval {@link
+ *     PodTiming#recheck()} while the pod is ready
  * @param rejection the startup error for an {@code aerospike.conf}, if any
  * @param pullable whether an image can be pulled
  * @param machine the host properties of a Kubernetes node, by name

@@ -33,11 +33,19 @@ final class PodLifecycle {
   private final Instant createdAt;
   private ContainerPhase stage = INITIALIZING;
   private Optional<ContainerPhase.End> lastEnd = Optional.empty();
+
+  /** The configuration files that the init container has copied, by name. */
   private JsonObject copied = JsonObject.EMPTY;
+
   private int restarts;
   private boolean powerLost;
+
+  /** Whether the init container has cleared the volumes. */
   private boolean prepared;
+
+  /** False while the readiness probe waits for the running server to join its cluster. */
   private boolean joined;
+
   private @Nullable ServerProcess process;
 
   PodLifecycle(KubeletContext context, Pod pod, Instant createdAt) {
@@ -203,7 +211,10 @@ final class PodLifecycle {
             .orElse(""));
   }
 
-  /** Returns the annotation as seen through the downward API, if it is mounted. */
+  /**
+   * Returns the annotation with the pod's advertised addresses. The result is an empty string if
+   * the annotation is missing, or the pod has no downward API volume for it.
+   */
   private static String mountedAnnotation(Pod pod) {
     return pod.getSpec().getVolumes().stream()
         .filter(volume -> ObjectNames.ADVERTISED_VOLUME.equals(volume.getName()))

@@ -21,6 +21,8 @@ final class PodStorage {
    * other volumes do not.
    */
   VolumeMounts of(Pod pod, Container server) {
+    // Storage that ends with the pod is named after the pod's UID, so a recreated pod gets new
+    // storage.
     String passing = pod.getMetadata().getUid();
     TreeMap<String, String> names = new TreeMap<>();
     for (Volume volume : pod.getSpec().getVolumes()) {

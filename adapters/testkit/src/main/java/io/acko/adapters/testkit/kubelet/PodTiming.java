@@ -8,9 +8,10 @@ import java.time.Duration;
  * @param start from binding until the containers run
  * @param ready from running until ready
  * @param longestGrace the upper limit of the termination grace period
- * @param backoff the delay before the second container restart; it doubles up to a factor of 32
- * @param recheck how often a ready pod checks its hooks and its node; a change of the pod is
- *     handled at once
+ * @param backoff the delay before the second restart of a container. The first restart is
+ *     immediate. Each later restart doubles the delay, up to 32 times this value
+ * @param recheck how often the kubelet checks a ready pod for injected faults ({@link PodHooks})
+ *     and for the loss of its node. A change of the Pod object is handled at once
  */
 public record PodTiming(
     Duration start, Duration ready, Duration longestGrace, Duration backoff, Duration recheck) {

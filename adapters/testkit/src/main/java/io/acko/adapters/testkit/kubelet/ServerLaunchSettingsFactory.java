@@ -42,8 +42,10 @@ final class ServerLaunchSettingsFactory {
   }
 
   /**
-   * Servers form a mesh if they share the Kubernetes namespace and instance label. A preflight pod
-   * gets its own mesh.
+   * Returns the name of the group of servers with which this pod's server can form a cluster. Pods
+   * are in one group if they share the Kubernetes namespace and the instance label. A preflight
+   * pod, which tests a change, gets its own group. It is recognized by having no instance label and
+   * {@code restartPolicy: Never}.
    */
   private static String mesh(Pod pod) {
     Map<String, String> labels = pod.getMetadata().getLabels();

@@ -12,7 +12,7 @@ import java.io.IOException;
 /** A pod's running Aerospike server: the TCP listener and the simulated node. */
 record ServerProcess(SimulatedServer server, AerospikeNodeHandle membership) {
 
-  /** Opens the port and then joins the cluster. */
+  /** Adds the node to the simulated cluster, and then opens its port. */
   static ServerProcess start(ServerLaunchSettings profile, SharedClusterModel model)
       throws IOException {
     AerospikeNodeHandle membership = model.join(profile);

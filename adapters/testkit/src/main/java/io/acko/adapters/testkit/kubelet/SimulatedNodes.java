@@ -79,6 +79,7 @@ final class SimulatedNodes {
     addresses.keySet().forEach(name -> client.nodes().withName(name).delete());
   }
 
+  /** Sets the taints and the Ready condition of a Node. */
   private void show(String name, List<Taint> taints, String ready, String reason) {
     taint(name, taints);
     client

@@ -9,7 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Interprets the volume initialization annotation like the init container's script. */
+/**
+ * Reads the pod annotation with which the operator controls volume initialization, as the init
+ * container's script does. The command is {@code start}, or {@code prepare THREADS
+ * VOLUME=METHOD...} with the volumes to clear.
+ */
 final class VolumeInitInstructions {
   private static final String MARK = "acko.io/volume-init-id";
   private static final String ORDER = "acko.io/volume-init-command";
@@ -30,7 +34,9 @@ final class VolumeInitInstructions {
     return annotation(pod, MARK).isPresent() && order(pod).startsWith("prepare ");
   }
 
-  /** Returns the simulated storage names of the PVCs to clear. */
+  /**
+   * Returns the UIDs of the PVCs to clear. The simulation identifies their storage by these UIDs.
+   */
   List<String> volumes(Pod pod) {
     return Arrays.stream(order(pod).split(" "))
         .filter(word -> word.contains("="))

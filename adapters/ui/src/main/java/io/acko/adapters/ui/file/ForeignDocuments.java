@@ -38,8 +38,9 @@ public final class ForeignDocuments {
   }
 
   /**
-   * Returns the error for a resource of the vendor's operator, or for the values of a chart. A
-   * ConfigMap is not an error, because it can be in the same file as an AerospikeCluster.
+   * Returns the error for a resource of the vendor's operator, or for a Helm values file (a
+   * document without a kind) that contains an aerospike.conf. A ConfigMap with an aerospike.conf is
+   * not an error, because it can be in the same file as an AerospikeCluster.
    */
   static Optional<String> error(ParsedResource given) {
     return given.kind().isEmpty() ? advice(List.of(given)) : vendorError(given);

@@ -87,7 +87,8 @@ public record InputCluster(ClusterKey key, ParsedResource resource, OfflineValid
 
   /**
    * Returns the Aerospike namespaces in the allow-data-loss annotation. The list is empty if an
-   * earlier change has already used the annotation.
+   * earlier change has already used the annotation. That is the case if the value has a change ID
+   * ({@code NAMESPACES@CHANGE_ID}) and {@code before} has the same value.
    */
   public List<String> allowedLosses(Optional<JsonObject> before) {
     String value = DataLossOverride.valueIn(withDefaults(before));

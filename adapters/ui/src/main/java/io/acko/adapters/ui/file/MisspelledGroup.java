@@ -41,9 +41,9 @@ final class MisspelledGroup {
   }
 
   /**
-   * Returns whether a group looks like a misspelling of acko.io. One edit is always accepted. Two
-   * edits are accepted only if the group uses no other letters, which excludes real groups such as
-   * acme.io.
+   * Returns whether a group looks like a misspelling of acko.io. A group at an edit distance of 1
+   * always counts as a misspelling. At a distance of 2, it counts only if all its characters occur
+   * in "acko.io". This excludes real groups such as acme.io.
    */
   private static boolean resemblesOurGroup(String group) {
     boolean hasOnlyOurLetters = group.chars().allMatch(letter -> GROUP.indexOf(letter) >= 0);

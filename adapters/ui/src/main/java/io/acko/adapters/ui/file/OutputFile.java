@@ -12,6 +12,7 @@ public enum OutputFile {
   PAGE("<!doctype html"),
   ARCHIVE("pk");
 
+  /** The first characters of such a file, in lowercase. A ZIP archive starts with "PK". */
   private final String signature;
 
   OutputFile(String signature) {

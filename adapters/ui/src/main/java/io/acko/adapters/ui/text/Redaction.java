@@ -69,14 +69,16 @@ public final class Redaction {
   /** An option whose value is a secret if it has a colon: {@code curl -u name:password}. */
   private static final Pattern USER = Pattern.compile("(?<![\\w.-])(?:-u|--user)");
 
+  /** Patterns for the text that comes directly before a secret, such as {@code password=}. */
   private static final List<String> SECRET_PREFIXES =
       List.of(
-          // The next line is not the value if it starts with another key.
+          // A key such as "password:". Its value may be on the next line, unless that line starts
+          // with another key.
           SECRET_SUFFIX
               + "[\"']?[ \\t]*[=:]{1,2}+(?:[ \\t]*+|\\n[ \\t]*+(?![\\w.\"'-]++[ \\t]*+[=:]))",
           OPTION.pattern() + "[ \\t]+(?:\\\\\\n[ \\t]*+)?+(?!--)",
-          // An environment variable in a copy of the resource that a deployment tool keeps in an
-          // annotation.
+          // Some deployment tools keep a JSON copy of the resource in an annotation. This matches
+          // the "value" key of an environment variable in that copy.
           "\"value\"[ \\t]*:[ \\t]*+",
           "authorization[\"']?[ \\t]*:[ \\t]*+(?:[a-z]+[ \\t]+)?",
           "(?<![\\w.-])(?!" + OPTION.pattern() + "[=:])(?-i:-P)",

@@ -4,13 +4,19 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * Makes text from outside safe to show. Database clients, Jobs and tenants can all put text into a
+ * Makes untrusted text safe to show. Database clients, Jobs and tenants can all put text into a
  * status, and a terminal would execute the control characters in it.
  */
 public final class SafeText {
   /**
-   * The C0 and C1 controls except tab and line feed, Unicode's line and paragraph separators, the
-   * controls that reorder bidirectional text, and the two characters that XML forbids in addition.
+   * Matches the characters that are unsafe to show.
+   *
+   * <ul>
+   *   <li>The C0 and C1 control characters, except tab and line feed.
+   *   <li>Unicode's line and paragraph separators.
+   *   <li>The control characters that reorder bidirectional text.
+   *   <li>U+FFFE and U+FFFF, which XML forbids.
+   * </ul>
    */
   static final Pattern CONTROL =
       Pattern.compile(
@@ -21,7 +27,8 @@ public final class SafeText {
 
   /**
    * Replaces each control character with its Unicode escape, and keeps tabs and line breaks. JSON
-   * and double-quoted YAML read that escape as the original character, so they keep their value.
+   * and double-quoted YAML read that escape as the original character, so escaping does not change
+   * the strings in such a document.
    */
   public static String escape(String text) {
     return CONTROL
@@ -29,7 +36,10 @@ public final class SafeText {
         .replaceAll(found -> "\\\\u" + HexFormat.of().toHexDigits(found.group().charAt(0)));
   }
 
-  /** Escapes a text and replaces its line breaks with spaces, so that it cannot forge a line. */
+  /**
+   * Escapes a text and replaces its line breaks with spaces, so that no part of the text can look
+   * like a separate line of the program's output.
+   */
   public static String oneLine(String text) {
     return escape(text).replace('\n', ' ');
   }

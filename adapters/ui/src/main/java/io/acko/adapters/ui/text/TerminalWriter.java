@@ -4,7 +4,8 @@ import java.io.PrintWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The standard output or standard error of a command. All text passes {@link SafeText}.
+ * The standard output or standard error of a command. Control characters in the text are escaped
+ * with {@link SafeText}, so that the terminal does not execute them.
  *
  * <p>{@code println} prints exactly one line, whatever its argument contains. Use {@code print} for
  * a document of several lines, and {@link #control} for colors and cursor movements.
@@ -22,7 +23,7 @@ public final class TerminalWriter extends PrintWriter {
     return target instanceof TerminalWriter wrapped ? wrapped : new TerminalWriter(target);
   }
 
-  /** Sends a control sequence unchanged. It must not contain any text from outside. */
+  /** Sends a control sequence unchanged. It must not contain any untrusted text. */
   public void control(String sequence) {
     target.write(sequence);
   }

@@ -29,7 +29,10 @@ final class CaBundleInjector {
     return bundles(registrations).flatMap(Collection::stream).distinct().toList();
   }
 
-  /** Sets the bundles to exactly these CAs, and returns the error if there is one. */
+  /**
+   * Sets the bundles to exactly these CAs, and returns the error if there is one. A configuration
+   * is skipped if another controller, such as cert-manager, manages its bundle.
+   */
   Optional<String> inject(List<Registration> registrations, List<X509Certificate> authorities) {
     Set<X509Certificate> desired = Set.copyOf(authorities);
     Optional<String> error = Optional.empty();

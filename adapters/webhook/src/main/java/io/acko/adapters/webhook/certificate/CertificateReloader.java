@@ -78,7 +78,10 @@ public final class CertificateReloader implements AutoCloseable {
     thread.shutdownNow();
   }
 
-  /** Always schedules the next reload, because certificates expire. */
+  /**
+   * Reloads, and schedules the next reload even after an exception. If the reloads stopped, the
+   * served certificate would eventually expire.
+   */
   private void run() {
     try {
       reload();

@@ -16,7 +16,9 @@ public record CertificateTimes(Duration lifetime, Duration propagationDelay, Dur
   public static final CertificateTimes DEFAULT =
       new CertificateTimes(Duration.ofDays(365), Duration.ofMinutes(5), Duration.ofDays(1));
 
-  /** A certificate is valid from this long before it was issued, to allow for clock skew. */
+  /**
+   * How far the start of a new certificate's validity lies in the past, to allow for clock skew.
+   */
   static final Duration BACKDATED = Duration.ofHours(1);
 
   /** Returns whether two thirds of the validity period have passed. */

@@ -35,6 +35,8 @@ public final class MountedCertificates implements CertificateSource {
   private final Path directory;
   private final WebhookCertificateStore store;
   private final LeaderStatus leadership;
+
+  /** When each CA was last seen in {@code ca.crt}. */
   private final Map<X509Certificate, Instant> authorities = new LinkedHashMap<>();
 
   public MountedCertificates(
@@ -61,6 +63,10 @@ public final class MountedCertificates implements CertificateSource {
     return new CertificateLoadResult(found, terms, problem);
   }
 
+  /**
+   * Records the mounted CAs. If there are any, the leader writes them to the CA bundles, together
+   * with the previous CAs that are still trusted. Returns the error if there is one.
+   */
   private Optional<String> trusted(List<X509Certificate> given, Instant now) {
     given.forEach(authority -> authorities.put(authority, now));
     authorities.values().removeIf(seen -> seen.plus(OVERLAP).isBefore(now));

@@ -34,7 +34,8 @@ public final class ReloadableKeyStore extends X509ExtendedKeyManager {
     Current next = new Current("serving-" + changes, identity);
     byName.put(next.name(), identity);
     current = next;
-    // Handshakes that started two reloads ago have timed out.
+    // Keep the previous certificate for running handshakes, and remove the one before it. Any
+    // handshake that chose that older certificate has timed out by now.
     byName.remove("serving-" + (changes - 2));
   }
 

@@ -38,7 +38,10 @@ public final class SelfManagedCertificates implements CertificateSource {
     this.trust = new CaBundleInjector(store);
   }
 
-  /** The next CA, and when it was first seen in all bundles. */
+  /**
+   * The CA that will replace the current one, and when this replica first saw it in the {@code
+   * caBundle} of every webhook.
+   */
   private record PendingCa(X509Certificate authority, Instant since) {}
 
   @Override
@@ -132,7 +135,11 @@ public final class SelfManagedCertificates implements CertificateSource {
     return Optional.of(known.since());
   }
 
-  /** Switches to a new certificate only once the API server trusts its CA. */
+  /**
+   * Chooses the certificate to serve, which is normally the one in the Secret. If the API server
+   * does not trust the CA of that certificate yet, this replica keeps its current certificate,
+   * provided that it has a valid one.
+   */
   private static CertificateLoadResult result(
       CertificateSet keys, List<Registration> found, Instant now, Optional<CertifiedKey> served) {
     return hasChanged(keys, served)
@@ -148,6 +155,10 @@ public final class SelfManagedCertificates implements CertificateSource {
         .anyMatch(authority -> CaBundleInjector.includes(found, authority));
   }
 
+  /**
+   * Chooses the certificate to serve when the CA bundles cannot be read. This replica keeps its
+   * current certificate if that is valid, and otherwise uses the one in the Secret.
+   */
   private static CertificateLoadResult resultWithoutBundles(
       CertificateSet keys, String why, Instant now, Optional<CertifiedKey> served) {
     Optional<CertifiedKey> offered =

@@ -23,7 +23,8 @@ public final class AdmissionResponses {
   private static final int UNPROCESSABLE_ENTITY = 422;
 
   /**
-   * The maximum length of a denial message, in characters. Errors that do not fit are only counted.
+   * The maximum length of a denial message, in characters. Errors that do not fit are replaced by
+   * one line, such as "and 3 more errors".
    */
   private static final int MAX_MESSAGE_LENGTH = 32 * 1024;
 
@@ -57,7 +58,10 @@ public final class AdmissionResponses {
     return response.edit().withWarnings(AdmissionWarnings.of(admission.warnings())).build();
   }
 
-  /** Denies a request that could not be validated, through no fault of the resource. */
+  /**
+   * Denies a request that could not be validated, for example because the request is malformed or
+   * the operator had an internal error. The resource itself may be valid.
+   */
   public static AdmissionResponse badRequest(String message) {
     return denied(
         new StatusBuilder().withCode(BAD_REQUEST).withReason("BadRequest").withMessage(message));

@@ -7,8 +7,9 @@ import java.util.List;
 
 /**
  * Formats findings as admission warnings. Kubernetes recommends at most 120 characters per warning
- * and drops warnings beyond 4096 bytes in total. Long findings are wrapped, and those that do not
- * fit are counted.
+ * and drops warnings beyond 4096 bytes in total. A long finding is therefore split into several
+ * warnings. The findings that exceed the total are replaced by one line, such as "and 3 more
+ * warnings".
  */
 public final class AdmissionWarnings {
   static final int LINE = 120;

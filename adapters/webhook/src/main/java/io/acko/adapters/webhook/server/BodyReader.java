@@ -18,7 +18,8 @@ final class BodyReader {
   private static final int BLOCK = 64 * 1024;
 
   /**
-   * How much of a rejected body is drained, so that the client gets the response and not a reset.
+   * How many more bytes of a rejected body are read and discarded. If the body stayed unread, the
+   * client would get a connection reset instead of the error response.
    */
   private static final long DISCARDED = 16L * 1024 * 1024;
 

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
  * Runs admission reviews with a concurrency limit and a timeout, so that the API server gets an
  * error before its own timeout.
  *
- * <p>It uses platform threads. An endless computation on a virtual thread would block its carrier,
- * and with it the timeout responses.
+ * <p>It uses platform threads. An endless computation on a virtual thread would occupy its carrier
+ * thread. That could prevent other virtual threads from sending the timeout responses.
  */
 final class ReviewExecutor implements AutoCloseable {
   /**

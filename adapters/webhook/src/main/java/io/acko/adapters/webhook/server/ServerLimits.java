@@ -13,18 +13,22 @@ public final class ServerLimits {
   /** The time limit for receiving a request. It equals the API server's webhook timeout. */
   static final Duration REQUEST = Duration.ofSeconds(10);
 
-  /** Less than the API server's 10-second timeout, so that it receives the error message. */
+  /**
+   * The time limit for processing one admission review. It is less than the API server's 10-second
+   * timeout, so that the API server receives the webhook's error message.
+   */
   static final Duration REVIEW_TIMEOUT = Duration.ofSeconds(8);
 
   /**
-   * Longer than the API server's 90-second idle timeout, so that the client closes first. A request
-   * on a closing connection would fail the user's edit.
+   * How long an idle connection stays open. This is longer than the API server's 90-second idle
+   * timeout, so that the API server closes the connection first. Otherwise it could send a request
+   * while the webhook closes the connection, and the user's edit would fail.
    */
   private static final Duration IDLE = Duration.ofMinutes(2);
 
   /**
-   * The maximum number of connections. It exceeds the number of ephemeral ports of one client. An
-   * idle connection uses no thread or buffer.
+   * The maximum number of connections. It exceeds the number of ephemeral ports of one client, so a
+   * single client cannot use up all connections. An idle connection uses no thread or buffer.
    */
   private static final int CONNECTIONS = 40_000;
 
