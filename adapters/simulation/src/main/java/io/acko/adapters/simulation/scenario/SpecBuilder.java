@@ -151,7 +151,10 @@ public final class SpecBuilder {
     return this;
   }
 
-  /** Sets {@code proto-fd-max}, as an example of any parameter. */
+  /**
+   * Sets {@code proto-fd-max}. Use it when a scenario must change a server parameter, no matter
+   * which.
+   */
   public SpecBuilder protoFdMax(int count) {
     protoFdMax = count;
     return this;
@@ -228,7 +231,10 @@ public final class SpecBuilder {
     return this;
   }
 
-  /** Resolves conflicts as a cluster from the Go operator does. */
+  /**
+   * Sets {@code conflict-resolution-policy: generation}, as in a cluster that the Go operator
+   * created.
+   */
   SpecBuilder conflictsByGeneration() {
     byGeneration = true;
     return this;
@@ -255,7 +261,7 @@ public final class SpecBuilder {
     return this;
   }
 
-  /** Gives the data files of the rack with this ID other names. */
+  /** Makes the rack with this ID use different names for its data files than the other racks. */
   SpecBuilder rackWithOwnFiles(int id) {
     rackWithOwnFiles = id;
     return this;
@@ -327,7 +333,10 @@ public final class SpecBuilder {
     return this;
   }
 
-  /** Replaces the operation. If no pod is given, the operation applies to all pods. */
+  /**
+   * Sets the only entry of {@code spec.operations}. If no pod is given, the operation applies to
+   * all pods.
+   */
   public SpecBuilder operation(String kind, String id, String... pods) {
     operations =
         JsonArray.of(
@@ -366,6 +375,7 @@ public final class SpecBuilder {
     return override.isEmpty() ? lines() : override;
   }
 
+  /** Builds the spec from the individual settings. */
   private JsonObject lines() {
     JsonObject podSpec =
         JsonObject.build()
@@ -420,7 +430,10 @@ public final class SpecBuilder {
         .build();
   }
 
-  /** Validation rejects a refill of the only replica. */
+  /**
+   * Returns the operations. With only one replica, a refill is left out, because validation would
+   * reject it.
+   */
   private JsonArray validOperations() {
     return JsonArray.of(
         operations.maps().stream()
@@ -584,7 +597,7 @@ public final class SpecBuilder {
     return pvcs(true);
   }
 
-  /** Sets the deadline of a hold of migrations; zero forbids holds. */
+  /** Sets how long the operator may hold (pause) migrations; zero forbids holds. */
   public SpecBuilder maxMigrationHold(Duration deadline) {
     maxMigrationHold = Optional.of(deadline);
     return this;

@@ -33,7 +33,7 @@ final class SpecFuzzer {
   private final InitialSpec initialSpec;
   private final List<FieldVariation> known;
 
-  /** The spec to restore at the end, including irreversible changes. */
+  /** The cluster to restore at the end: the initial one, plus the edits that cannot be reverted. */
   private JsonObject baseline;
 
   private JsonObject baselineTemplate;
@@ -152,7 +152,10 @@ final class SpecFuzzer {
     }
   }
 
-  /** Removes deletion protection first, as the webhook requires. */
+  /**
+   * If the stored cluster has deletion protection, applies the spec that the caller has just reset.
+   * The webhook requires that the protection is removed before a deletion.
+   */
   private void liftProtection() {
     boolean kept =
         env.user()

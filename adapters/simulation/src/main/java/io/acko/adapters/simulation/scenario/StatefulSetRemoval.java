@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Simulates a second user mistake. While the operator cannot apply an edit of the spec, the user
- * deletes a StatefulSet or scales it down.
+ * Simulates a user who deletes a StatefulSet, or scales it down, while the operator cannot apply an
+ * earlier edit of the spec. The operator must still bring back the pods that were ready.
  */
 final class StatefulSetRemoval {
 
@@ -48,12 +48,18 @@ final class StatefulSetRemoval {
     this.isPlanned = scheduler.flag(ACTOR, "planned", random.happens(SHARE));
   }
 
-  /** Returns whether this run removes pods if it gets the chance. */
+  /**
+   * Returns whether this run was chosen for a removal. The removal happens only if an edit is
+   * blocked.
+   */
   boolean isPlanned() {
     return isPlanned;
   }
 
-  /** Waits until the edit is held up, removes pods and requires that they return. */
+  /**
+   * Waits until the spec edit is blocked. Then deletes or scales down a StatefulSet, and checks
+   * that its ready pods return.
+   */
   void runOnceEditIsHeldUp() {
     if (!env.engine().runUntil(this::isHeldUp, LONGEST_WAIT)) {
       return;
@@ -90,7 +96,11 @@ final class StatefulSetRemoval {
     oracle.requireReturn(serving);
   }
 
-  /** An invalid spec opens the breaker. The other reasons are waits for consent or for room. */
+  /**
+   * Returns whether the current spec is blocked. Either the circuit breaker is open, as after an
+   * invalid spec, or the operator waits for consent to a data loss, for capacity or for schedulable
+   * pods.
+   */
   private boolean isHeldUp() {
     StoredObject cluster = env.user().cluster().orElseThrow();
     ClusterStatus status = cluster.clusterStatus();

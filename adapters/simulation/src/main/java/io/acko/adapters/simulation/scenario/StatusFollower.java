@@ -74,7 +74,10 @@ final class StatusFollower {
     env.engine().after(PVC_INTERVAL, this::deleteStalePvcs);
   }
 
-  /** Sends each info command that the status advises to one node, until the run ends. */
+  /**
+   * Reads the status regularly until the run ends. If the status advises an {@code asinfo} command,
+   * sends that command to one ready pod. Also sets the {@link #advisedThreshold} in the spec.
+   */
   void runInfoCommands() {
     wasAtThreshold |=
         env.aerospike().mesh().running().stream().anyMatch(StatusFollower::isAtThreshold)
@@ -101,7 +104,8 @@ final class StatusFollower {
   }
 
   /**
-   * Returns the threshold that the status advises, if the advice is justified. There are two cases:
+   * Returns the value of {@code evict-used-pct} (the threshold for record eviction) that the status
+   * advises. The simulated user follows this advice only in the two cases in which it is justified:
    *
    * <ul>
    *   <li>A disk was once filled to the threshold, and still holds the records that were removed
@@ -139,8 +143,14 @@ final class StatusFollower {
   }
 
   /**
-   * Takes the decisions that a scale-down can need: to repeat it after records really were lost,
-   * and to give up a second pod that cannot start.
+   * Reads the status regularly, and unblocks a scale-down in two cases:
+   *
+   * <ul>
+   *   <li>The operator rolled the scale-down back, and records really were lost. The operator tries
+   *       again only after a spec change, so the user sets and clears {@code spec.paused}.
+   *   <li>A scale-down to one pod keeps waiting for an unready pod that may hold data. The user
+   *       follows the advice in the status.
+   * </ul>
    */
   void decideScaleDowns(BooleanSupplier lostRecords) {
     String reason = blocked().map(Condition::reason).orElse("");
@@ -167,7 +177,9 @@ final class StatusFollower {
             cluster -> cluster.clusterStatus().trueCondition(ConditionType.DISRUPTION_BLOCKED));
   }
 
-  /** Prefers the actions that need no further Kubernetes node. */
+  /**
+   * Follows one piece of advice from the status text. Adding a Kubernetes node is the last choice.
+   */
   private void follow(String text) {
     Optional<String> pvc = find(STALE_PVC, text);
     if (pvc.isPresent()) {

@@ -11,10 +11,17 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Makes edits that are safe only in some states. The user changes the storage, and may request
- * hibernation before that change has finished. The user then makes a second edit, which must wait
- * until the cluster resumes. The operator must either refuse that edit or keep every record. The
- * user reverts refused edits, and never accepts a data loss.
+ * Simulates a user whose spec edits are safe only in some states of the cluster.
+ *
+ * <ol>
+ *   <li>The user changes the storage.
+ *   <li>The user may request hibernation, possibly before that change has finished.
+ *   <li>The user makes a second edit, often the revert of the first. If the cluster is hibernated,
+ *       this edit must wait until the user resumes the cluster.
+ * </ol>
+ *
+ * <p>The operator must either refuse the second edit or keep every record. The user reverts that
+ * edit if it is refused, and never accepts a data loss.
  */
 final class StorageEditWorkload {
   private static final long SIZE_STEP_BYTES = 512L << 20;

@@ -18,6 +18,9 @@ final class SwarmFaults implements FaultInjectingApi.FaultSource {
   private static final double RAREST = 0.005;
   private static final double MOST_FREQUENT = 0.3;
 
+  /**
+   * The name suffix of a fault in which the write takes effect although the client gets an error.
+   */
   private static final String APPLIED = " but applied";
 
   private final List<FaultRate> families = new ArrayList<>();
@@ -59,7 +62,8 @@ final class SwarmFaults implements FaultInjectingApi.FaultSource {
   private Optional<String> byChance() {
     Optional<String> found = Optional.empty();
     for (FaultRate family : families) {
-      // Always draw for every type, so that the streams stay independent.
+      // Draw even if a fault is already chosen. The random numbers of one error type then do not
+      // depend on the other types.
       boolean hits = family.random().happens(family.rate());
       boolean late = family.random().happens(0.5);
       if (hits && found.isEmpty()) {

@@ -63,8 +63,9 @@ final class SwarmWorkload {
     SwarmFaults faults = new SwarmFaults(engine.seed(), scheduler);
     env.kubernetes().api().add(faults);
     EnvironmentFaults environmentFaults = new EnvironmentFaults(env, LENGTH.dividedBy(length));
-    // In half of the runs, the environment has only harmless faults. If servers failed all the
-    // time, an exemption could excuse almost any loss.
+    // In half of the runs, the environment has only harmless faults. The checks accept some data
+    // losses that a server failure causes. If servers failed in every run, the checks could
+    // therefore accept almost any loss.
     environmentFaults.begin(
         random.happens(0.5) || scheduler.isReplaying()
             ? List.of(EnvironmentFaults.FaultType.values())

@@ -9,7 +9,10 @@ import java.util.List;
 final class TargetPod {
   private TargetPod() {}
 
-  /** Returns the chosen pod, or the last pod if it no longer exists. */
+  /**
+   * Returns a random pod or, in a replay, the pod that was recorded for the action. If the recorded
+   * pod does not exist, returns the last pod of the list.
+   */
   static StoredObject pod(ScheduledAction scheduled, List<StoredObject> pods, RandomStream random) {
     String name = scheduled.text("pod", () -> pods.get(random.nextInt(pods.size())).key().name());
     return pods.stream()

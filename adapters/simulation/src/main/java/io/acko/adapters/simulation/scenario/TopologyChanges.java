@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Drains, lost machines, and changes of the racks, size and replicas, which may be reverted. */
+/**
+ * Adds random drains, lost machines and spec edits to a simulation run. An edit changes the racks,
+ * the size or the replication factor, and may be reverted later.
+ */
 final class TopologyChanges {
   private static final Duration EVICTION_RETRY = Duration.ofSeconds(1);
   private static final Duration MAX_DURATION = Duration.ofMinutes(4);
@@ -57,7 +60,10 @@ final class TopologyChanges {
     return this;
   }
 
-  /** Lets the drains and reverts that have begun come to their end. */
+  /**
+   * Starts no further changes. Waits, for a limited time, until the drains and reverts have
+   * finished and the machine failures have taken effect.
+   */
   void finish() {
     over = true;
     engine.runUntil(() -> unfinished == 0 && machines.haveTakenEffect(), MAX_RECOVERY_TIME);

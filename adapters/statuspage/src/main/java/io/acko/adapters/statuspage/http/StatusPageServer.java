@@ -32,7 +32,7 @@ public final class StatusPageServer implements AutoCloseable {
     }
   }
 
-  /** Listens on a port, or on a free one for 0, and returns it. */
+  /** Starts listening and returns the port. Here, 0 selects any free port. */
   synchronized int listen(int requested) {
     try {
       HttpServer started =

@@ -90,7 +90,8 @@ final class ClusterView {
 
   /**
    * Returns the phase while the cluster is being updated or deleted, and otherwise an empty string.
-   * Next to a problem, a phase would make an outage look like progress.
+   * A failed or degraded cluster does not count as being updated, because a phase such as "rolling
+   * restart" would make an outage look like progress.
    */
   String phase() {
     if (resource.deleting()) {
@@ -102,8 +103,8 @@ final class ClusterView {
   }
 
   /**
-   * The circuit breaker is shown only after a failure. A closed breaker does not mean that the
-   * database is healthy.
+   * Returns whether the page shows the circuit breaker, which it does only after a failure. A user
+   * could otherwise take a closed breaker as a sign that the database is healthy.
    */
   boolean showsBreaker() {
     return status.breaker().state().failures() > 0;
@@ -140,6 +141,9 @@ final class ClusterView {
     };
   }
 
+  /**
+   * Returns the labelled messages about the cluster, starting with its main problem if it has one.
+   */
   List<Highlight> highlights() {
     List<Highlight> highlights = new ArrayList<>();
     Headline headline = Headline.of(status);

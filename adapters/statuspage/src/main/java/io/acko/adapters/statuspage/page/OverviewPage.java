@@ -15,7 +15,7 @@ import java.util.Map;
 
 /**
  * Renders an {@link Overview} as one self-contained HTML page that is readable without JavaScript.
- * The template escapes every value except the two constants below.
+ * The template escapes every value except {@link #STYLE} and {@link #SCRIPT}.
  */
 public final class OverviewPage {
   /** The inline style sheet. The content security policy allows it by its hash. */

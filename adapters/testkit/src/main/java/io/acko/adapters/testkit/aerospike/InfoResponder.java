@@ -6,7 +6,11 @@ import java.time.Duration;
 @FunctionalInterface
 public interface InfoResponder {
 
-  /** Returns the response to a command without its line ending. Errors are returned as text. */
+  /**
+   * Returns the response to a command. Errors are returned as text.
+   *
+   * @param command one line of the request, without the line ending
+   */
   String answer(String command);
 
   /** Returns the response to a command that was queued for {@code waited}. */

@@ -10,7 +10,7 @@ import java.util.List;
  */
 final class InfoResponseBody {
 
-  /** The commands that answer an empty request, in the real server's order. */
+  /** For an empty request, a real server returns the results of these commands, in this order. */
   private static final List<String> SUMMARY =
       List.of(
           "features",

@@ -14,7 +14,10 @@ public sealed interface ServerBehaviour {
   /** Refuses new connections and resets open ones. */
   record Refusing() implements ServerBehaviour {}
 
-  /** Queues each request, and times it out if the delay exceeds the server's limit. */
+  /**
+   * Responds after the delay, as if the request had waited in the server's queue. If the delay
+   * exceeds the server's time limit, the request times out.
+   */
   record Slow(Duration delay) implements ServerBehaviour {}
 
   /** Returns the same text, usually an error, for every command. */

@@ -49,6 +49,7 @@ final class ServerConnection implements Runnable, Closeable {
     }
   }
 
+  /** Handles one request, and returns whether the connection stays open. */
   private boolean serve(DataInputStream in, OutputStream out)
       throws IOException, InterruptedException {
     InfoFrame frame = InfoFrame.read(in);

@@ -13,7 +13,9 @@ import java.util.TreeSet;
  * The startup parameters of a simulated server.
  *
  * @param nodeId upper-case hexadecimal without leading zeros; the configuration can override it
- * @param mesh servers with the same mesh and cluster name form a cluster
+ * @param build the Aerospike server version
+ * @param mesh the name of a group of servers; servers with the same mesh and cluster name form a
+ *     cluster
  * @param mounts the volumes for its files and devices
  * @param host the properties of its host
  */
@@ -26,7 +28,7 @@ public record ServerLaunchSettings(
     VolumeMounts mounts,
     HostEnvironment host) {
 
-  /** The server version that the model was measured on. */
+  /** The version of the real server whose measured behaviour the simulation reproduces. */
   public static final String MEASURED_BUILD = ServerStartParameters.MEASURED_BUILD;
 
   /** The default service port, which peer lists omit. */
@@ -45,6 +47,7 @@ public record ServerLaunchSettings(
         HostEnvironment.GOOD);
   }
 
+  /** Converts these settings to the parameters with which the cluster model starts a server. */
   ServerStartParameters order() {
     String listening = address.getAddress().getHostAddress();
     return new ServerStartParameters(

@@ -36,7 +36,10 @@ public final class SharedClusterModel {
     return membership;
   }
 
-  /** Returns the node ids that a cluster's members currently report, principal first. */
+  /**
+   * Returns the node ids that a cluster's members currently report, starting with the principal
+   * (the node that leads the Aerospike cluster).
+   */
   public synchronized List<String> members(String mesh, String clusterName) {
     this.mesh.advance(now());
     return memberships.stream()

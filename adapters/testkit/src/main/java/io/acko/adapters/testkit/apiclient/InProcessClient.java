@@ -32,6 +32,8 @@ final class InProcessClient
         SimulatedHttp,
         StandardHttpClientBuilder<InProcessClient, SimulatedHttp, ?>> {
   private static final JsonMapper READER = new JsonMapper();
+
+  /** The WebSocket close code for a connection that ended abnormally. */
   private static final int CUT_OFF = 1006;
 
   private final SimulatedHttp http;
@@ -55,8 +57,10 @@ final class InProcessClient
   public CompletableFuture<HttpResponse<AsyncBody>> consumeBytesDirect(
       StandardHttpRequest request, AsyncBody.Consumer<List<ByteBuffer>> consumer) {
     Request asked = read(request);
-    // Track only the lists that an informer retries. Discovery requests (limit=1) are repeated only
-    // after a long real-time delay, and Nodes have no informer.
+    // When the list request of an informer fails, the simulation waits for the retry. Such a
+    // request has a limit parameter. The simulation must not wait for two other kinds of list:
+    // discovery requests (limit=1), which are repeated only after a long real-time delay, and
+    // lists of Nodes, which have no informer.
     boolean list =
         !asked.query().getOrDefault("limit", "1").equals("1")
             && !request.uri().getPath().endsWith("/nodes");

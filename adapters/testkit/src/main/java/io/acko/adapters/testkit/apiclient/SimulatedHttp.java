@@ -22,6 +22,8 @@ public final class SimulatedHttp implements HttpClient.Factory {
   private final WatchStreams streams;
   private final QueuedExecutor executor;
   private TransportFaults faults = TransportFaults.NONE;
+
+  /** The paths of the failed lists and watches that the client has not retried yet. */
   private final Set<List<String>> unanswered = new HashSet<>();
 
   public SimulatedHttp(ApiRequestHandler handler, WatchStreams streams, QueuedExecutor executor) {

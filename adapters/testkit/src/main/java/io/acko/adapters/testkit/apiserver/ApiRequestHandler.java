@@ -42,7 +42,7 @@ public final class ApiRequestHandler {
         Verb verb, ObjectKey key, WriteCondition expected, Supplier<WriteResponse> effect);
   }
 
-  /** Returns the response, or empty if it is lost. */
+  /** Handles a request. Returns empty if the response to a write is lost by an injected fault. */
   public Optional<Response> answer(Request request) {
     Optional<RequestTarget> found = RequestTarget.of(request.path());
     if (found.isEmpty()) {
@@ -131,6 +131,10 @@ public final class ApiRequestHandler {
         target, there ? 200 : 201, write(request, verb(target, request), target.key(), effect));
   }
 
+  /**
+   * Classifies a PUT or PATCH for the interceptor. A server-side apply without a UID counts as a
+   * creation.
+   */
   private static Verb verb(RequestTarget target, Request request) {
     if (target.below().equals("status")) {
       return Verb.STATUS;

@@ -75,6 +75,7 @@ final class ObjectSerializer {
         .orElse(placed);
   }
 
+  /** Adds {@code spec.nodeName} if the object is a scheduled pod. */
   private static JsonObject bound(StoredObject stored, JsonObject body) {
     String node = stored.pod().node();
     return node.isEmpty()
@@ -112,7 +113,11 @@ final class ObjectSerializer {
     return decoded(resource, body).with("metadata", metadata).without("status");
   }
 
-  /** Returns the body that replaces an existing object. */
+  /**
+   * Returns the body that replaces an existing object. A client may send back fields that {@link
+   * #of} added: the API version, kind, name, namespace and a pod's {@code nodeName}. Each of them
+   * is dropped unless the stored object already has it.
+   */
   static JsonObject toStored(Resource resource, StoredObject live, JsonObject body) {
     JsonObject requested = toStored(resource, body);
     for (String name : List.of("apiVersion", "kind")) {

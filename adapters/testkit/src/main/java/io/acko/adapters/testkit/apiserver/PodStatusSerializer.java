@@ -54,7 +54,8 @@ final class PodStatusSerializer {
     if (state.ready() || state.notReadySince().isPresent()) {
       conditions.add(condition(READY, state.ready(), state.notReadySince()));
     }
-    // When a node is lost, Kubernetes changes only the pod's Ready condition.
+    // When a Kubernetes node is lost, only the pod's Ready condition changes. ContainersReady and
+    // the readiness gate are therefore reported as True.
     boolean containers = state.containersReady() || state.nodeUnreachable();
     if (state.running()) {
       conditions.add(condition("ContainersReady", containers, Optional.empty()));

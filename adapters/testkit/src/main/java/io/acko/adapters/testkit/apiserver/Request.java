@@ -48,7 +48,10 @@ public record Request(
     return Optional.ofNullable(query.get(name)).filter(text -> !text.isEmpty());
   }
 
-  /** If a delete request has options in its body, they override the query. */
+  /**
+   * Returns whether the request is a dry run. Normally the query parameter {@code dryRun} decides.
+   * For a DELETE with a body, only the options in the body decide.
+   */
   boolean isDryRun() {
     boolean hasOptions = method.equals("DELETE") && !body.isEmpty();
     return hasOptions ? !body.asMap().list("dryRun").isEmpty() : parameter("dryRun").isPresent();

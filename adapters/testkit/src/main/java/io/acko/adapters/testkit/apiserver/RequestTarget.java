@@ -15,6 +15,8 @@ record RequestTarget(Resource resource, String namespace, String name, String be
 
   /** Parses a path. Returns empty for an unknown resource. */
   static Optional<RequestTarget> of(List<String> path) {
+    // A path starts with /api/VERSION for the core group, or else with /apis/GROUP/VERSION. The
+    // rest is [namespaces/NAMESPACE/]PLURAL[/NAME[/SUBRESOURCE]].
     boolean old = !path.isEmpty() && path.getFirst().equals("api");
     int head = old ? 2 : 3;
     if (path.size() <= head) {

@@ -24,7 +24,10 @@ public final class WatchStreams implements StoreChange.Listener {
   private final RandomStream random;
   private final Deque<StoreChange> history = new ArrayDeque<>();
   private final List<Stream> open = new ArrayList<>();
+
+  /** The changes up to this resourceVersion are not in the history. */
   private long forgotten;
+
   private Duration longestDelay = Duration.ofMillis(80);
 
   public WatchStreams(SimulationEngine engine, ObjectStore store) {
@@ -99,7 +102,10 @@ public final class WatchStreams implements StoreChange.Listener {
     private final RequestTarget target;
     private final Selector selector;
     private final Sink sink;
+
+    /** When the latest event is delivered. To keep the order, no later event may arrive earlier. */
     private Instant last = Instant.MIN;
+
     private boolean over;
 
     Stream(RequestTarget target, Selector selector, Sink sink) {

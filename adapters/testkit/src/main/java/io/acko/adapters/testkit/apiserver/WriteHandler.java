@@ -60,7 +60,10 @@ final class WriteHandler {
             "metadata", requested.map("metadata").with("name", JsonValue.of(target.name())));
   }
 
-  /** A pod created with a nodeName is bound immediately. */
+  /**
+   * If the write created a pod with {@code spec.nodeName}, binds the pod to that Kubernetes node
+   * immediately. Any other answer is returned unchanged.
+   */
   private WriteResponse bound(RequestTarget target, WriteResponse answer) {
     return answer instanceof Accepted(StoredObject pod, boolean _)
             && target.resource() == Resource.PODS
@@ -98,6 +101,7 @@ final class WriteHandler {
     return changed(target, request, live.get(), body);
   }
 
+  /** Handles a PUT for an object that does not exist. Only some resource types create it. */
   private WriteResponse made(RequestTarget target, Request request, JsonObject body) {
     if (!target.resource().is(Resource.Flag.MADE_BY_PUT)) {
       return missing(target);
@@ -163,7 +167,11 @@ final class WriteHandler {
     return live.map(there -> response(there, body, answer)).orElseGet(() -> bound(target, answer));
   }
 
-  /** Server-side apply reports a different UID as a change of an immutable field. */
+  /**
+   * Translates the store's answer to a server-side apply. If a conflict comes neither from field
+   * ownership nor from the resourceVersion, the request had a different UID. Kubernetes reports
+   * that case as a change of an immutable field.
+   */
   private static WriteResponse response(StoredObject live, JsonObject body, WriteResponse answer) {
     WriteCondition expected = expected(body.map("metadata"));
     boolean conflict =
@@ -175,6 +183,10 @@ final class WriteHandler {
         : answer;
   }
 
+  /**
+   * Stores {@code after}, the result of a PUT or a patch, unless it names another resourceVersion
+   * or UID than the live object has.
+   */
   private WriteResponse changed(
       RequestTarget target, Request request, StoredObject live, JsonObject after) {
     WriteCondition expected = expected(after.map("metadata"));

@@ -23,8 +23,8 @@ public final class Benchmark {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /**
-   * The wait before the cost is read. The operator can still write the disruption state after the
-   * phase is Completed.
+   * The wait between the end of an operation and the reading of its cost. The operator can still
+   * write to the API server after the phase is Completed, and those writes must be counted.
    */
   private static final Duration SETTLING = Duration.ofSeconds(10);
 
@@ -89,7 +89,9 @@ public final class Benchmark {
           "the first status", TIMEOUT, () -> environment.isReported(cluster));
       Duration start = operator.age();
       progress.accept("the operator started in " + start.toMillis() + " ms");
-      // If a second reconcile has already run, only the time to the first status is reliable.
+      // To find when the first reconcile began, its duration is subtracted. The metric is a sum
+      // over all reconciles, so this works only if exactly one has finished. Otherwise the time
+      // of the first status is used.
       ResourceUsage first = operator.cost();
       environment.removeAll(TIMEOUT);
       return new BenchmarkResults.Start(

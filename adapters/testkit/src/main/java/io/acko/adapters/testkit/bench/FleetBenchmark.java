@@ -41,7 +41,9 @@ public final class FleetBenchmark {
   }
 
   /**
-   * Grows one set of clusters to each of the ascending sizes in turn.
+   * Measures the operator with a growing number of clusters. For the sizes 10 and 50, for example,
+   * it creates 10 clusters and measures, then adds 40 and measures again. The sizes must be
+   * ascending.
    *
    * @param results receives the measurement of each size as soon as it is complete
    */
@@ -63,6 +65,7 @@ public final class FleetBenchmark {
           operator.close();
           operator = start(environment);
           OperationMeasurement restart = awaitFirstReconciles(operator, clusters);
+          // Resumes the clusters that the first call of reaction() paused.
           var _ = reaction(environment, clusters, false);
           Duration notice =
               time(() -> environment.muteUntilReported(name(clusters - 1), REPORT_TIMEOUT));
@@ -97,6 +100,10 @@ public final class FleetBenchmark {
     environment.awaitComplete(clusters, TIMEOUT);
   }
 
+  /**
+   * Sets {@code spec.paused} on a few clusters, and returns the median time until the status shows
+   * the change.
+   */
   private static Duration reaction(BenchmarkEnvironment environment, int clusters, boolean paused) {
     List<Duration> times =
         IntStream.range(0, Math.min(SPEC_CHANGES, clusters))

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
  * The cost of creating and then running many single-node clusters.
  *
  * @param added the number of clusters that {@code creation} added
+ * @param idle the cost of a period in which no cluster is changed
  * @param heapBytes the used heap after a full garbage collection
  * @param residentBytes resident memory at the end of the idle period
  * @param reaction the median time from a change of one spec until its status shows the change

@@ -4,7 +4,11 @@ package io.acko.adapters.testkit.bench;
 final class Specs {
   private Specs() {}
 
-  /** Returns an in-memory cluster with replication factor 2, or 1 for a single node. */
+  /**
+   * Returns an in-memory cluster with replication factor 2, or 1 for a single node.
+   *
+   * @param round the value of a pod label, which the benchmark changes for its restart step
+   */
   static String memory(String name, int size, String round) {
     return """
           apiVersion: acko.io/v1alpha1

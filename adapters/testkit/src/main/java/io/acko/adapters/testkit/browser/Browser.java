@@ -35,7 +35,8 @@ public final class Browser extends ChromeDriver {
       options.addArguments("--no-sandbox");
     }
     options.setCapability(ChromeOptions.LOGGING_PREFS, Map.of(LogType.BROWSER, "ALL"));
-    // Given a driver, Selenium never runs Selenium Manager, which downloads and sends statistics.
+    // Without the path of a driver, Selenium would run Selenium Manager, which downloads drivers
+    // and sends usage statistics.
     Path driver = RequiredPrograms.find("chromedriver").orElseThrow();
     return new Browser(
         new ChromeDriverService.Builder().usingDriverExecutable(driver.toFile()).build(), options);

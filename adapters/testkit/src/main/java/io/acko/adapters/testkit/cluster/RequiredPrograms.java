@@ -14,6 +14,8 @@ public final class RequiredPrograms {
   /**
    * Skips the test if any of the programs is missing. With {@code -Dcontrol-plane.required=true},
    * the test fails instead.
+   *
+   * @param otherwise the end of the message, which states the consequence of a missing program
    */
   public static void need(String otherwise, String... programs) {
     if (!Arrays.stream(programs).allMatch(program -> find(program).isPresent())) {

@@ -61,6 +61,8 @@ public final class AuditLog {
    * because the API server may have been writing them.
    */
   private Stream<String> completeLinesFrom(long position) {
+    // Reading starts one byte early. The first line is then either empty or the rest of a partial
+    // line, so it can always be skipped.
     String text = position == 0 ? "\n" + content.from(0) : content.from(position - 1);
     return text.substring(0, text.lastIndexOf('\n') + 1).lines().skip(1);
   }

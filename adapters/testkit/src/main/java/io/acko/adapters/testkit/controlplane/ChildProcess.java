@@ -45,6 +45,8 @@ public final class ChildProcess {
               .redirectErrorStream(true)
               .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
               .start();
+      // The watchdog shell waits on its standard input, which is a pipe from this JVM. When the JVM
+      // exits, the pipe closes, and the shell kills the process.
       Process watchdog =
           new ProcessBuilder("/bin/sh", "-c", "read -r end; kill -KILL " + process.pid())
               .redirectOutput(ProcessBuilder.Redirect.DISCARD)

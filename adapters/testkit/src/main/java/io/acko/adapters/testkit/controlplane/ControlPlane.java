@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A running Kubernetes control plane. A method that the implementation does not support skips the
- * test.
+ * A running Kubernetes control plane. If a test calls a method that this kind of control plane does
+ * not support, the test is skipped.
  */
 public interface ControlPlane extends AutoCloseable {
 

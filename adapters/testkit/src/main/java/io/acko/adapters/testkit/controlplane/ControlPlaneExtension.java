@@ -8,15 +8,20 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Starts a control plane on first use: one for the JVM, and one for each exclusive test class. */
+/**
+ * Starts a control plane when a test first needs one. The tests of a JVM share one control plane,
+ * but a class that sets {@link WithControlPlane#exclusive} gets its own.
+ */
 public final class ControlPlaneExtension
     implements BeforeAllCallback, BeforeEachCallback, AfterAllCallback, ParameterResolver {
   private static final Namespace NAMESPACE = Namespace.create(ControlPlaneExtension.class);
 
   /**
-   * The shared control plane. It is not kept in JUnit's root store, which is closed after each
-   * class if Surefire uses several JVMs. A local control plane stops in its shutdown hook, and K3s
-   * through the reaper of Testcontainers.
+   * The shared control plane. It is not kept in JUnit's root store, because that store is closed
+   * after each test class if Surefire uses several JVMs.
+   *
+   * <p>When the JVM exits, a shutdown hook stops a local control plane, and Testcontainers removes
+   * a K3s container.
    */
   private static final SharedControlPlane OF_THIS_JVM = new SharedControlPlane();
 

@@ -24,6 +24,11 @@ record ControlPlaneFiles(Path folder, String adminToken) {
       - level: Metadata
       """;
 
+  /**
+   * Creates a temporary directory with the files that the API server needs to start.
+   *
+   * @param reviewerAddress the address of the token authentication webhook, {@link TokenReviewer}
+   */
   static ControlPlaneFiles create(String reviewerAddress) {
     try {
       Path folder = Files.createTempDirectory("acko-control-plane-");

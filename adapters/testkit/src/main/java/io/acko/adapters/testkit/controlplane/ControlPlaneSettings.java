@@ -30,6 +30,7 @@ public final class ControlPlaneSettings {
     return source().map(source::equals).orElse(true);
   }
 
+  /** Returns whether tests fail, instead of being skipped, if no control plane is available. */
   static boolean required() {
     return Boolean.getBoolean("control-plane.required");
   }

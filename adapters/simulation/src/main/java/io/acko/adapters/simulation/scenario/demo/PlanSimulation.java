@@ -29,7 +29,10 @@ import java.util.Optional;
 public final class PlanSimulation {
   private static final Duration TIMEOUT = Duration.ofHours(4);
 
-  /** Longer than any retry or delay in a fault-free run. */
+  /**
+   * The simulation of a change ends if nothing is recorded for this long. This is longer than any
+   * retry or delay in a fault-free run.
+   */
   private static final Duration QUIET = Duration.ofMinutes(5);
 
   private final ClusterKey cluster;
@@ -105,7 +108,10 @@ public final class PlanSimulation {
         && status.observedGeneration() == stored().map(StoredObject::generation).orElse(-1L);
   }
 
-  /** Returns ports with synced caches, for reading the simulated cluster. */
+  /**
+   * Returns the operator's interfaces to Kubernetes and Aerospike (its ports), for reading the
+   * simulated cluster. Their caches are already filled.
+   */
   public OperatorProcess readOnlyPorts() {
     OperatorProcess process =
         new OperatorProcess(engine, kubernetes, aerospike, new SimulatedLease(), _ -> {});

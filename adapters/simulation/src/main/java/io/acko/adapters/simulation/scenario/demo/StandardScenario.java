@@ -20,10 +20,16 @@ public enum StandardScenario {
   DRAIN,
   LOST_MACHINE;
 
-  /** Each zone has a spare node even if it runs three pods. */
+  /**
+   * The number of Kubernetes nodes. Each of the three zones has a spare node even if it runs three
+   * pods.
+   */
   private static final int NODES = 12;
 
-  /** A server needs about a minute to send all its partitions. */
+  /**
+   * Slows the simulated migrations, so that a server needs about a minute to send all its
+   * partitions.
+   */
   private static final int MIGRATION_SLOWDOWN = 15;
 
   /** The last percentage below the default of {@code stop-writes-used-pct}. */
@@ -61,8 +67,9 @@ public enum StandardScenario {
   }
 
   /**
-   * Estimates the highest fill in percent that the cluster survives with default settings. It only
-   * decides where a search starts.
+   * Estimates how full the storage can be, in percent, for the cluster to survive this scenario
+   * with default settings. The estimate is only the starting point of the search for the real
+   * limit.
    */
   public int estimatedFill(InputCluster cluster) {
     int pods = effectiveSpec(cluster).get("size").flatMap(JsonValue::asInteger).orElse(1);

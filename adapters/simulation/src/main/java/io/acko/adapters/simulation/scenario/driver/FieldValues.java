@@ -18,8 +18,10 @@ import java.util.stream.Stream;
 
 /**
  * Provides alternative values for every spec field, derived from its type or listed in {@code
- * field-values.yaml}. Rack storage reuses the values of cluster storage, and overrides reuse those
- * of templates.
+ * field-values.yaml}. The top of that file explains its keys.
+ *
+ * <p>The storage fields of a rack use the file's entries for {@code spec.storage}. The fields of
+ * {@code spec.overrides} use the entries for the same fields of a template.
  */
 public final class FieldValues {
   private static final String RACK_STORAGE = "spec.rackConfig.racks[].storage.";
@@ -39,7 +41,10 @@ public final class FieldValues {
   private static final String OTHER = "other";
 
   private final SortedMap<String, InitialSpec> initialSpecs = InitialSpecs.all();
+
+  /** The entries under {@code values} in {@code field-values.yaml}, by field. */
   private final SortedMap<String, JsonObject> specials = new TreeMap<>();
+
   private final SortedMap<String, List<FieldVariation>> all = new TreeMap<>();
 
   public FieldValues() {
@@ -47,7 +52,7 @@ public final class FieldValues {
     values.entries().forEach((path, value) -> specials.put(path, value.asMap()));
     List<FieldVariation> variations =
         SpecLeafField.all().stream()
-            // A bootstrap needs a backup store, which the fuzzer's environment lacks.
+            // Skips spec.bootstrap. It needs a backup store, which the fuzzer's environment lacks.
             .filter(leaf -> leaf.field().effect() != ChangeEffect.NEW_CLUSTER)
             .flatMap(leaf -> variations(leaf).stream())
             .toList();
@@ -145,7 +150,11 @@ public final class FieldValues {
         .orElseGet(() -> leaf.path().replace("[]", "[0]"));
   }
 
-  /** Relocates a path from the file into a rack or the overrides. */
+  /**
+   * Adapts a path from {@code field-values.yaml} for a field that uses the entry of another field.
+   * For the storage of a rack, for example, {@code spec.storage.volumes} becomes {@code
+   * spec.rackConfig.racks[0].storage.volumes}.
+   */
   private static String moved(SpecLeafField leaf, String path) {
     if (leaf.path().startsWith(RACK_STORAGE)) {
       return path.replace(STORAGE, RACK_STORAGE.replace("[]", "[0]"));

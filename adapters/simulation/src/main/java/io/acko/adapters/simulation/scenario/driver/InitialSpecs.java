@@ -23,7 +23,10 @@ final class InitialSpecs {
     return WHOLE.map(name);
   }
 
-  /** Returns the initial specs by name, each merged over the one that {@code like} names. */
+  /**
+   * Returns the initial specs by name. In the file, a spec with {@code like: NAME} inherits the
+   * values of the spec NAME and can override them.
+   */
   static SortedMap<String, InitialSpec> all() {
     SortedMap<String, InitialSpec> specs = new TreeMap<>();
     JsonObject given = section("scenes");

@@ -8,30 +8,43 @@ import java.util.stream.Stream;
  * {@code testing.md} has the same list.
  */
 public enum IrreversibleEdit {
-  /** Settings that make the server drop records, or that consent to a loss. Never drawn. */
+  /**
+   * Settings that make the server drop records, or that consent to a loss. The simulation never
+   * chooses them as a random mistake.
+   */
   REMOVES_RECORDS("default-ttl|evict-\\w+-(memory-)?pct|cold-start-empty|cacheNamespaces"),
 
   /** A PVC cannot shrink. */
   LARGER_PVC("persistentVolume\\.size|storage\\.resources"),
 
-  /** A server may have written to the new space. */
+  /**
+   * Larger or additional data files must stay, because a server may have written to the new space.
+   */
   MORE_FILE_SPACE("storage-engine\\.files?(ize)? ="),
 
-  /** An older minor version may be unable to read the data. */
+  /** After an upgrade, the earlier minor version of the server may be unable to read the data. */
   NEWER_SERVER("image = \"aerospike:ce-8\\.[2-9]"),
 
-  /** What cannot change once the first servers have run with it. */
+  /** Settings that cannot change once the first servers have run with them. */
   FIXED_AT_CREATION(
       "cluster-name|heartbeat\\.port|podManagementPolicy|persistentVolume|\\.storage\\."
           + "|storage-engine(\\.file)? ="),
 
-  /** The header of a data file names its namespace, so the correction needs a new file. */
+  /**
+   * A mistyped name of an Aerospike namespace. The header of the data file stores that name, so the
+   * corrected namespace needs a new file.
+   */
   NAMESPACE_OF_FILE("namespaces\\[\\d]\\.name"),
 
   /**
-   * A removed pod leaves a PVC with stale data, which the user deletes before the pod returns. With
-   * one replica, an added pod takes the only copy of some records, so the user raises the
-   * replication factor first.
+   * Edits that add or remove pods. The revert can need an extra step from the user:
+   *
+   * <ul>
+   *   <li>A removed pod leaves a PVC with stale data. The user deletes that PVC before the pod
+   *       returns.
+   *   <li>With one replica, an added pod takes the only copy of some records. The user raises the
+   *       replication factor before removing that pod again.
+   * </ul>
    */
   OTHER_PODS("\\.size =|rackConfig(\\.racks(\\[\\d]\\.id)?)? =");
 

@@ -21,8 +21,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Provides mistakes for every field of the CRD schema and for every server parameter. Also provides
- * the realistic mistakes that {@code field-values.yaml} lists.
+ * Provides the wrong spec edits that a simulated user can make. They are generated for the fields
+ * of the CRD schema and for the server parameters. In addition, {@code field-values.yaml} lists
+ * realistic mistakes.
  */
 public final class Mistakes {
   private static final String CONFIG = "spec.aerospikeConfig.";
@@ -33,7 +34,7 @@ public final class Mistakes {
   private final FieldValues fieldValues = new FieldValues();
   private final List<FieldVariation> variations =
       SpecLeafField.all().stream()
-          // A bootstrap needs a backup store, which this environment lacks.
+          // Skips spec.bootstrap. It needs a backup store, which this simulation lacks.
           .filter(leaf -> leaf.field().effect() != ChangeEffect.NEW_CLUSTER)
           .flatMap(leaf -> fieldValues.variations(leaf).stream())
           .toList();
@@ -103,7 +104,10 @@ public final class Mistakes {
     return Mistake.of(fieldValues.initialSpec(scene), CLUSTERS, edits);
   }
 
-  /** The field gets another valid value, is removed, or gets a wrong value of its type. */
+  /**
+   * Returns the mistakes for one field: setting another valid value, removing the field, and
+   * setting wrong values of the right type.
+   */
   private static Stream<Mistake> ofField(FieldVariation variation) {
     FieldEdit valid = variation.edits().getFirst();
     List<FieldEdit> others = variation.edits().subList(1, variation.edits().size());

@@ -1,7 +1,8 @@
 package io.acko.adapters.simulation.scenario.script;
 
 /**
- * A value that the demo checks. The demo fails if the operator does not behave as its text claims.
+ * A value that the demo of {@code acko simulate} expects at one point of its run, such as the
+ * number of ready pods. The demo fails if the actual value differs.
  */
 public record Expectation(Subject subject, String expected) {
   /** What an expectation is about. */

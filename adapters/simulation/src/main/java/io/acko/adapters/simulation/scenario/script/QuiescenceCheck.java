@@ -44,14 +44,18 @@ public final class QuiescenceCheck {
     return hasReached(ClusterPhase.HIBERNATED) && apiFaults.isInactive();
   }
 
-  /** Whether nothing more happens unless a person acts. */
+  /**
+   * Whether nothing more happens unless a person acts. Unlike {@link #isQuiescent}, this is also
+   * true for a cluster that is hibernated, is paused or waits for the user's decision.
+   */
   boolean isSettled() {
     return isQuiescent() || isHibernated() || hasReached(ClusterPhase.PAUSED) || waitsForPerson();
   }
 
   private boolean waitsForPerson() {
     ClusterStatus status = status();
-    // The pods of a failed Kubernetes node are removed after some minutes, which may end the wait.
+    // In these two cases the operator may continue without a person: an API fault ends by itself,
+    // and the pods of a failed Kubernetes node are removed after some minutes.
     if (!apiFaults.isInactive() || status.problem(Reason.KUBERNETES_NODE_DOWN).isPresent()) {
       return false;
     }

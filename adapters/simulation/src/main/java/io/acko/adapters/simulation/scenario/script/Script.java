@@ -33,7 +33,7 @@ public record Script(
     List<Writer> writers,
     Duration limit,
     List<ScriptEvent> events) {
-  /** Nodes are named by letters. */
+  /** The Kubernetes nodes are named {@code host-a} to {@code host-z}, which limits their number. */
   public static final int MAX_NODES = 26;
 
   public Script {

@@ -22,7 +22,7 @@ public final class ScriptActionExecutor {
   private final ScriptedApiFaults apiFaults;
   private final BiConsumer<EventLog.Actor, String> timeline;
 
-  /** Creates this many Kubernetes nodes. */
+  /** Creates an executor, and gives the simulation {@code nodeCount} Kubernetes nodes. */
   public ScriptActionExecutor(
       SimulationEnvironment env,
       ClusterKey cluster,
@@ -41,7 +41,7 @@ public final class ScriptActionExecutor {
     return new QuiescenceCheck(env, nodes, apiFaults);
   }
 
-  /** Ends all API server faults before their time. */
+  /** Ends all API server faults now, even if their duration has not passed. */
   public void endApiFaults() {
     fault("the API server accepts writes again");
     apiFaults.end();

@@ -7,10 +7,13 @@ public record ScriptEvent(Trigger trigger, ScriptAction action) {
 
   /** The condition that triggers an event. */
   public sealed interface Trigger {
-    /** A time after the cluster first became ready. */
+    /**
+     * Triggers at this time after the start of the timeline. The timeline starts when the initial
+     * cluster is ready and its storage is filled.
+     */
     record At(Duration since) implements Trigger {}
 
-    /** The operator has deleted a pod that is not ready again yet. */
+    /** Triggers when the operator has deleted a pod, and the replacement is not ready yet. */
     record Rolling() implements Trigger {}
   }
 }

@@ -35,7 +35,7 @@ public final class ScriptRunner {
   /** Extra time for late effects, such as one more status write. */
   private static final Duration AFTERWARDS = Duration.ofMinutes(1);
 
-  /** Long enough for the idle operator to see the fill. */
+  /** The wait after the storage is filled, so that the idle operator observes the new usage. */
   private static final Duration USAGE_OBSERVED = Duration.ofMinutes(2);
 
   private static final Duration EVICTION_CHECK = Duration.ofSeconds(5);
@@ -84,7 +84,10 @@ public final class ScriptRunner {
     return run(script, title, _ -> false);
   }
 
-  /** Runs the script, but stops waiting for a stable cluster as soon as the status matches. */
+  /**
+   * Runs the script, but stops waiting for a stable cluster as soon as {@code endsEarly} is true
+   * for the cluster's status.
+   */
   public static RunRecording run(Script script, String title, Predicate<ClusterStatus> endsEarly) {
     return new ScriptRunner(script, endsEarly).run(title);
   }
@@ -182,7 +185,11 @@ public final class ScriptRunner {
     return true;
   }
 
-  /** The status lags behind the last action, so the cluster must still be settled later. */
+  /**
+   * Waits until the cluster has settled, {@code endsEarly} is true, or the time limit is reached.
+   * Right after an action, the status can be outdated and look settled. The check is therefore
+   * repeated after {@link #AFTERWARDS}.
+   */
   private void awaitSettled() {
     do {
       var _ =

@@ -22,7 +22,10 @@ import java.util.stream.IntStream;
 
 /** The Kubernetes nodes of a scenario, which can be drained, failed and restored. */
 public final class ScriptedNodes {
-  /** Stands for the first pod, whose name depends on the racks. */
+  /**
+   * A placeholder that a script can use for the name of the cluster's first pod. The real name
+   * depends on the racks.
+   */
   public static final String FIRST_POD = "the first pod";
 
   /** The eviction retry interval of {@code kubectl drain}. */
@@ -34,7 +37,11 @@ public final class ScriptedNodes {
   private final EvictionApi evictions;
   private final TreeSet<String> draining = new TreeSet<>();
 
-  /** The node that each reference resolved to when first used, since pods move. */
+  /**
+   * The drained or failed Kubernetes nodes, by the name that the script used. A script can identify
+   * a node by a pod on it. That pod may then move, but its name must mean the same node until the
+   * node is restored.
+   */
   private final Map<String, String> resolved = new TreeMap<>();
 
   ScriptedNodes(SimulationEnvironment env, int count, BiConsumer<EventLog.Actor, String> timeline) {
@@ -88,8 +95,8 @@ public final class ScriptedNodes {
   private void evict(StoredObject pod, Set<String> rejected) {
     String name = pod.key().name();
     env.engine().addTrace("drain", "evicts", name);
-    // The oracles check the PDB at each write by a drain. Without a PDB, the eviction is therefore
-    // recorded as a plain deletion by the user.
+    // The simulation checks every eviction by a drain against the PDB.
+    // Without a PDB, the eviction is therefore recorded as a plain deletion by the user.
     boolean hasPdb =
         !env.kubernetes().store().list(ObjectKind.POD_DISRUPTION_BUDGET.kind()).isEmpty();
     if (evictions.evict(

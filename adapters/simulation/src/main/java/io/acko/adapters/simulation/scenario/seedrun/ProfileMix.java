@@ -4,8 +4,13 @@ import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 
 /**
- * Maps seeds to profiles. Of 20 seeds, 8 are short, 3 are swarm, and durability, chaos, spec-fuzz,
- * reverts, mistakes, policies, deletes, backups and routine get one each.
+ * Chooses the profile (the kind of simulation run) for a seed. Any 20 consecutive seeds give:
+ *
+ * <ul>
+ *   <li>eight runs of {@code SHORT};
+ *   <li>three runs of {@code SWARM};
+ *   <li>one run of each other profile that {@link #profile} lists.
+ * </ul>
  */
 public final class ProfileMix {
   private static final int OF = 20;
@@ -30,6 +35,7 @@ public final class ProfileMix {
       case 10 -> Profile.ROUTINE;
       case 11 -> Profile.MISTAKES;
       case 12 -> Profile.POLICIES;
+      // Places 4 to 6 are SWARM, and places 13 to 19 are SHORT.
       default -> place < SWARMS + 4 ? Profile.SWARM : Profile.SHORT;
     };
   }

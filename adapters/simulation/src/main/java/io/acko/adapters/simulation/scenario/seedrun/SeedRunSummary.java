@@ -16,7 +16,8 @@ import java.util.TreeMap;
  * @param failures the number of failed runs
  * @param failed the failed runs with the lowest seeds
  * @param coverage the number of runs that exercised each situation
- * @param exemptions the number of runs that used each exemption
+ * @param exemptions the number of runs that used each exemption, which is an accepted reason why a
+ *     guarantee was not met
  * @param took the wall-clock time
  */
 public record SeedRunSummary(

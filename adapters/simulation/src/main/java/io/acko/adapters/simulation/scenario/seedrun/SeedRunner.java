@@ -40,7 +40,8 @@ public final class SeedRunner {
     int cores = Runtime.getRuntime().availableProcessors();
     SeedResultCollector results = new SeedResultCollector();
     AtomicLong next = new AtomicLong(from);
-    // Between virtual threads, the handover to a reconcile needs no context switch.
+    // A simulation runs each reconcile on a virtual thread. The workers are virtual threads too, so
+    // that passing control between the two needs no context switch in the operating system.
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<Future<?>> workers = new ArrayList<>();
       for (int i = 0; i < cores; i++) {

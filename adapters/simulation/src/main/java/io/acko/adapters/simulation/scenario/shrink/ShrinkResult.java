@@ -8,8 +8,9 @@ import io.acko.adapters.simulation.scenario.SimulationResult;
  * The result of shrinking a failing run.
  *
  * @param result the result of the smallest run
- * @param violation its violation, from the oracle that failed originally
- * @param before the original number of choices
+ * @param violation the violation in the smallest run, reported by the same check as in the original
+ *     run
+ * @param before the number of random choices in the original run
  * @param runs the number of runs used
  * @param exhausted whether the run limit was reached
  */

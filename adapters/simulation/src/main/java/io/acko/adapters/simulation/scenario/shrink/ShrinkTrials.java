@@ -14,14 +14,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Runs shrinking candidates and keeps the smallest that fails the same oracle. */
+/**
+ * Repeats a failing simulation run with candidates, which are simplified lists of its random
+ * choices. Keeps the smallest run in which the same oracle (a correctness check) still reports a
+ * violation.
+ */
 final class ShrinkTrials {
   private final Supplier<Scenario> scenario;
   private final String oracle;
   private final int mostRuns;
   private final Shrinker.Progress progress;
   private SimulationResult best;
+
+  /** Added to every candidate. Empty until {@link #shorten} sets the length of the workload. */
   private List<RandomChoice> kept = List.of();
+
   private int runs;
 
   ShrinkTrials(

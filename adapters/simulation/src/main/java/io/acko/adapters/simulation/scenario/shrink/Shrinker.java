@@ -14,11 +14,15 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Minimizes a failing run by delta debugging: removes groups of choices, then ever smaller ranges,
- * then reduces sizes and durations. The result is deterministic.
+ * Simplifies a failing simulation run by delta debugging. It repeats the run with fewer random
+ * choices (settings, actions and faults), and keeps each simplification with which the same check
+ * still fails.
+ *
+ * <p>It first removes groups of similar choices, then shorter and shorter ranges of consecutive
+ * choices. Then it reduces sizes and durations. The result is deterministic.
  */
 public final class Shrinker {
-  /** The default run limit, which takes about a minute. */
+  /** The default limit on the number of runs. That many runs take about a minute. */
   public static final int MAX_RUNS = 600;
 
   private final int mostRuns;
@@ -64,6 +68,10 @@ public final class Shrinker {
         trials.isExhausted());
   }
 
+  /**
+   * Tries to remove each group of similar choices, the largest first. Returns whether any group was
+   * removed.
+   */
   private static boolean families(ShrinkTrials trials) {
     SortedMap<String, Integer> sizes = new TreeMap<>();
     trials.left().forEach(one -> sizes.merge(one.family(), 1, Integer::sum));
@@ -78,6 +86,10 @@ public final class Shrinker {
     return smaller;
   }
 
+  /**
+   * Tries to remove each half of the choices, then each quarter, and so on down to single choices.
+   * Returns whether any choice was removed.
+   */
   private static boolean parts(ShrinkTrials trials) {
     boolean smaller = false;
     int size = (trials.left().size() + 1) / 2;

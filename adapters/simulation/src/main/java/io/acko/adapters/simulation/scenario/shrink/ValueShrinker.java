@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reduces the numbers and durations in the remaining choices. */
+/**
+ * Simplifies a failing simulation run. It makes the numbers and durations in the run's random
+ * choices smaller, for as long as the run still fails.
+ */
 final class ValueShrinker {
   private final ShrinkTrials trials;
 

@@ -60,7 +60,10 @@ public record ClusterTimeline(
         .orElse(0);
   }
 
-  /** Returns an interval, with times relative to its start. */
+  /**
+   * Returns the part of this timeline from {@code begin} to {@code end}, with times relative to
+   * {@code begin}.
+   */
   ClusterTimeline within(Duration begin, Duration end) {
     return new ClusterTimeline(
         pods.stream()

@@ -72,7 +72,8 @@ public final class EventLogRecorder implements StoreChange.Listener, OperatorLis
     }
     Attempt attempt = new Attempt(engine.clock().elapsed(), kind(decision, result.get()), failed);
     if (attempt.kind() == Attempt.Kind.TRIAL) {
-      // The status is written after the trial, so it never showed the half-open breaker.
+      // The breaker was half-open during this reconcile. Its entries still say "Open", because
+      // they copy the status, which is written only after the trial. Correct them now.
       entries.subList(entriesBeforeReconcile, entries.size()).replaceAll(Entry::duringTrial);
     }
     attempts.add(attempt);

@@ -74,6 +74,10 @@ public final class SeedReplay {
     return new EventLog(all, timeline.writes(), timeline.took());
   }
 
+  /**
+   * Converts a user action or a fault from the trace to a timeline entry. The trace lacks the state
+   * of the cluster, so that state is copied from the preceding timeline entry.
+   */
   private static Entry cause(Trace.Entry noted, EventLog timeline) {
     Duration at = Duration.ofMillis(noted.atMillis());
     Actor actor = CAUSES.getOrDefault(noted.actor(), Actor.FAULT);

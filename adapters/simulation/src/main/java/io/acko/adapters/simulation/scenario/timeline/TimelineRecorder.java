@@ -47,7 +47,10 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
     env.engine().afterEachEvent(this::sampleIfDue);
   }
 
-  /** Returns the attempts so far, with times since the start of the simulation. */
+  /**
+   * Returns the failed reconciles so far, and the successful ones that ended a series of failures.
+   * Their times count from the start of the simulation.
+   */
   public List<Attempt> attempts() {
     return List.copyOf(recorder.attempts());
   }
@@ -67,7 +70,10 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
     }
   }
 
-  /** Records a new phase reason within the same phase. */
+  /**
+   * Adds a timeline entry if the status has a new {@code phaseReason} but the same phase. {@link
+   * EventLogRecorder} records the changes of the phase.
+   */
   private void plan(ClusterStatus before, ClusterStatus after) {
     boolean another = !before.phaseReason().equals(after.phaseReason());
     if (another && before.phase().equals(after.phase())) {
@@ -188,7 +194,10 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
     levels.add(level);
   }
 
-  /** Keeps the previous count while no Aerospike node can be read. */
+  /**
+   * Counts the acknowledged records that cannot be found. While no Aerospike node can be read
+   * ({@code outOfReach}), returns the count of the previous sample.
+   */
   private long missing(boolean outOfReach) {
     return outOfReach && !levels.isEmpty()
         ? levels.getLast().missing()
