@@ -100,7 +100,10 @@ public final class PdbOracle implements Oracle {
             .anyMatch(left -> left > 0);
   }
 
-  /** A PDB that has changed since the observation is left to the next reconcile. */
+  /**
+   * Returns whether the PDB still allows pod evictions. False if the PDB has changed since this
+   * reconcile observed it, because the next reconcile handles that change.
+   */
   private boolean isStillOpen(ClusterKey key, ObservedCluster view) {
     ObjectRef ref = view.resource().names().disruptionBudget();
     return store

@@ -59,7 +59,11 @@ public final class PermanentFailureOracle implements Oracle {
   private final ReconcileObservations views;
   private final Map<String, Integer> attempts = new TreeMap<>();
 
-  /** A due trial remains valid if the clock is set back during the reconcile. */
+  /**
+   * How often the operator's clock had been changed when the reconcile began. After a further
+   * change, the requests of this reconcile are not checked against the open breaker. If the clock
+   * is set back, a trial that was due would otherwise appear to be too early.
+   */
   private int settingsAtBeginning;
 
   public PermanentFailureOracle(
@@ -101,7 +105,8 @@ public final class PermanentFailureOracle implements Oracle {
         .filter(decision -> decision.mode() instanceof ReconcileMode.Invalid)
         .ifPresent(
             decision -> {
-              // The decision alone would not show that the operator ignored the stored breaker.
+              // Check the resource as it was read, and also the copy in the decision. That copy
+              // alone would not show that the operator ignored the stored breaker.
               Stream.concat(views.of(key).stream(), Stream.of(decision.observed().resource()))
                   .filter(one -> views.isBlocked(one, decision.at()) && !requestsResync(one))
                   .findFirst()
@@ -113,6 +118,7 @@ public final class PermanentFailureOracle implements Oracle {
             });
   }
 
+  /** Checks a status that was written for an invalid spec: its breaker must be open. */
   private void published(IoRequest.UpdateStatus publish) {
     if (publish.status().breaker().state() instanceof BreakerOpenState) {
       return;
@@ -142,12 +148,20 @@ public final class PermanentFailureOracle implements Oracle {
         || (hasOtherValues && !resource.hasEverFormed());
   }
 
+  /**
+   * Returns whether the spec has the Enterprise-only {@code xdr} section, with which workloads make
+   * a spec invalid. False for a cluster that is paused or being deleted.
+   */
   private static boolean isInvalid(ClusterResource resource) {
     return resource.spec().document().at("aerospikeConfig", "xdr").isPresent()
         && !resource.spec().paused()
         && !resource.deleting();
   }
 
+  /**
+   * Returns whether the step protects the running pods or deletes a preflight pod. A ConfigMap or
+   * Service counts only if the step creates it.
+   */
   static boolean protectsPods(WriteStep step) {
     ObjectKind kind = step.target().kind();
     return kind == ObjectKind.POD_DISRUPTION_BUDGET
@@ -214,6 +228,7 @@ public final class PermanentFailureOracle implements Oracle {
         && hashes.has(ObjectNames.POD_SPEC_HASH, PodSpecHash.digest(earlier.spec(), rack));
   }
 
+  /** Returns whether the request adds a finalizer to a cluster that has deletion protection. */
   private static boolean protects(IoRequest call) {
     return call
             instanceof
@@ -223,6 +238,7 @@ public final class PermanentFailureOracle implements Oracle {
         && owner.lifecycle().isProtected();
   }
 
+  /** Returns whether the request is part of applying the spec, which an open breaker forbids. */
   private static boolean appliesSpec(IoRequest call, ObservedCluster view) {
     return switch (call) {
       case IoRequest.Write write -> !isAllowed(write.step(), write.owner(), view);
@@ -263,7 +279,10 @@ public final class PermanentFailureOracle implements Oracle {
             .anyMatch(volume -> volume.startsWith(SimulatedKubernetes.LOST_VOLUME));
   }
 
-  /** Only the minimum cluster size and the renewal of a migration hold protect the records. */
+  /**
+   * Returns whether the command corrects the minimum cluster size, or requests a hold (pause) of
+   * migrations. Both protect the records, so an open breaker allows them.
+   */
   private static boolean protectsRecords(AdminCommand command) {
     return command instanceof AdminCommand.CorrectMinClusterSize
         || IntStream.rangeClosed(2, ClusterSpec.MAX_SIZE)

@@ -33,22 +33,30 @@ public final class ReconcileObservations implements OperatorListener {
   private final List<String> formerBuilds = new ArrayList<>();
 
   /**
-   * The pods with the responses of their servers, which can be ready before their probes say so.
+   * The observed pods, updated with the responses of their servers. A response can show that a
+   * server is ready before its readiness probe passes.
    */
   private final Map<ClusterKey, List<ObservedPod>> polledPods = new TreeMap<>();
 
   /**
-   * The pods as they were when they opened the breaker, by the breaker's input and the pod name. A
-   * repair can later replace such a pod with a pod that runs an earlier spec. That replacement does
-   * not prove that the input is valid.
+   * Each pod whose failure opened the breaker, as it was at that time. The key is the breaker's
+   * {@link ReconcileInputHash} and the pod name. A repair can later replace the pod with one that
+   * runs an earlier spec. If that replacement becomes ready, this does not prove that the failed
+   * spec works.
    */
   private final Map<String, ObservedPod> failedPods = new TreeMap<>();
 
-  /** For a stored breaker, the result of its last trial if the status write did not succeed. */
+  /**
+   * The breakers whose status write failed. The key is the breaker that is still stored, and the
+   * value is the breaker that the operator tried to write.
+   */
   private final SortedMap<CircuitBreaker, CircuitBreaker> unsaved =
       new TreeMap<>(Comparator.comparing(CircuitBreaker::toString));
 
-  /** A result that is not saved applies from the next reconcile on. */
+  /**
+   * New entries for {@link #unsaved}. They are moved there when the next reconcile observes the
+   * cluster.
+   */
   private final Map<CircuitBreaker, CircuitBreaker> unsavedInThisReconcile = new TreeMap<>(unsaved);
 
   /** The operator version after the last upgrade, which the status may not show yet. */
@@ -96,8 +104,9 @@ public final class ReconcileObservations implements OperatorListener {
   }
 
   /**
-   * Whether the breaker is open and no exit condition applies. This must be true of both the stored
-   * state and any newer state whose status write failed.
+   * Returns whether the breaker is open and nothing permits an attempt (see {@link #hasExit} and
+   * {@link #isOfAFormerBuild}). If a status write failed, this must be true of both the stored
+   * breaker and the breaker that the operator tried to write.
    */
   boolean isBlocked(ClusterResource resource, Instant now) {
     CircuitBreaker stored = resource.status().breaker();
@@ -116,7 +125,16 @@ public final class ReconcileObservations implements OperatorListener {
         && !resource.spec().paused();
   }
 
-  /** Whether the input changed, a force-reconcile is pending or the trial is due. */
+  /**
+   * Returns whether the operator may make an attempt despite the breaker. One of these is enough:
+   *
+   * <ul>
+   *   <li>The spec has changed.
+   *   <li>A force-reconcile is pending.
+   *   <li>A server is ready with the revision that opened the breaker.
+   *   <li>The trial of the open breaker is due, or is further away than the longest valid wait.
+   * </ul>
+   */
   boolean hasExit(ClusterResource resource, Instant now) {
     return resource.generation() != resource.status().observedGeneration()
         || resource.retryToken().isPresent()
@@ -150,7 +168,10 @@ public final class ReconcileObservations implements OperatorListener {
         && one.revision().podSpecHash().equals(other.revision().podSpecHash());
   }
 
-  /** A reset that an upgrade has scheduled is at most a minute away. */
+  /**
+   * Returns the longest valid time until the next trial. It is only one minute if an operator
+   * upgrade has scheduled a reset of the breaker.
+   */
   private Duration longestWait(ClusterResource resource, BreakerOpenState open) {
     return Stream.of(resource.status().operatorVersion(), currentBuild)
             .map(build -> input(resource, build).scheduled())
@@ -169,7 +190,10 @@ public final class ReconcileObservations implements OperatorListener {
     currentBuild = version + "+";
   }
 
-  /** Whether an operator upgrade has changed the input, so that a reset must be scheduled. */
+  /**
+   * Returns whether an earlier operator version stored the breaker for the current spec. The new
+   * version must then schedule a reset of the breaker.
+   */
   boolean isOfAFormerBuild(ClusterResource resource) {
     return formerBuilds.stream()
         .map(build -> input(resource, build))

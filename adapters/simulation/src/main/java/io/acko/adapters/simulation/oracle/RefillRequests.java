@@ -20,10 +20,16 @@ import java.util.TreeSet;
  */
 final class RefillRequests {
   private final ObjectStore store;
+
+  /** Whether the spec requires a refill at every planned restart. */
   private boolean always;
+
   private Optional<OnDemandOperation> operation = Optional.empty();
 
-  /** The pods that existed when the user requested the operation. */
+  /**
+   * The pods that the refill operation selected when the user requested it. Their replacements have
+   * other UIDs, and are not included.
+   */
   private List<Uid> pods = List.of();
 
   /**
@@ -67,16 +73,32 @@ final class RefillRequests {
         .isPresent();
   }
 
+  /**
+   * Returns whether the pod must be refilled if the operator restarts it. Either the spec requires
+   * a refill at every planned restart, or the operation selected the pod and no later spec has
+   * removed it.
+   */
   boolean includes(StoredObject pod) {
     return always || (pods.contains(pod.uid()) && !dropped.contains(pod.key().name()));
   }
 
-  /** Returns whether an operation asks to refill this very pod. */
+  /**
+   * Returns whether the refill operation selected this pod, by name or as one of all pods. Unlike
+   * {@link #includes}, this ignores {@link #always} and {@link #dropped}.
+   */
   boolean names(StoredObject pod) {
     return pods.contains(pod.uid());
   }
 
-  /** Returns whether the spec asks for a restart of this pod, with a refill. */
+  /**
+   * Returns whether the spec requires the restart itself, with a refill. {@link #includes} only
+   * decides how a restart is done. There are two cases:
+   *
+   * <ul>
+   *   <li>The refill operation selected the pod.
+   *   <li>Every planned restart is a refill, and the pod is outdated or the spec has any operation.
+   * </ul>
+   */
   boolean isDue(StoredObject pod) {
     return pods.contains(pod.uid())
         || (always && (operation.isPresent() || AvailabilityOracle.isOutdated(store, pod)));

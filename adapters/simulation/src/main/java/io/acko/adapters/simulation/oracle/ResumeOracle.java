@@ -47,7 +47,10 @@ public final class ResumeOracle implements Oracle {
     }
   }
 
-  /** Tracks the start and end of a hibernation. It does not end when the user erases the status. */
+  /**
+   * Tracks the start and end of a hibernation. If the user erases the status, the hibernation still
+   * continues.
+   */
   private void cluster(StoreChange change) {
     boolean isRecorded = change.after().clusterStatus().operatorState().hibernation().isPresent();
     boolean wasRecorded = change.before().clusterStatus().operatorState().hibernation().isPresent();
@@ -58,7 +61,11 @@ public final class ResumeOracle implements Oracle {
     }
   }
 
-  /** A recreated resource takes the hibernation over from the orphaned StatefulSets. */
+  /**
+   * Returns whether all StatefulSets already have 0 replicas. This happens when a recreated
+   * AerospikeCluster adopts the StatefulSets of a hibernated cluster. No new hibernation starts
+   * then.
+   */
   private boolean isAdoptedWhileStopped() {
     Collection<StoredObject> sets = store.list(Kinds.STATEFUL_SET);
     return !sets.isEmpty() && sets.stream().allMatch(set -> set.replicas() == 0);

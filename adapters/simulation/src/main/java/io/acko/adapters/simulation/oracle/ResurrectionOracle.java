@@ -79,13 +79,19 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
   /** The records that must stay deleted. */
   private final Set<Key> deleted = new TreeSet<>(ORDER);
 
-  /** The deleted records that a node still had after the delete. */
+  /**
+   * The deleted records of which an Aerospike node still had a copy after the delete. The copy must
+   * be gone when the cluster is stable, unless a node fails or partition versions diverge first.
+   */
   private final Set<Key> incomplete = new TreeSet<>(ORDER);
 
   /** The pods whose next server must start empty, with the time of their deletion. */
   private final Map<String, Instant> refilling = new TreeMap<>();
 
-  /** The pods that the operator deleted while a refill was requested, with the time. */
+  /**
+   * The ready pods that the operator deleted while a refill was requested, with the time of the
+   * deletion. Unlike in {@link #refilling}, a pod stays here if a failure disturbs its refill.
+   */
   private final Map<String, Instant> requested = new TreeMap<>();
 
   /** The pods that a scale-down has removed, with the time. Their PVCs are stale. */
@@ -95,6 +101,8 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
   private final Set<String> scaledByUser = new TreeSet<>();
 
   private Instant failedAt = Instant.MIN;
+
+  /** When the operator last wrote the cluster while its Ready condition was true. */
   private Instant readyAt = Instant.MIN;
 
   private int clockChanges;
@@ -148,7 +156,11 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
     incomplete.remove(new Key(set, name));
   }
 
-  /** Records a truncation. It misses isolated nodes, and records from a node with a fast clock. */
+  /**
+   * Records that the set of this record was truncated. A truncation misses isolated nodes, and
+   * records from a node whose clock is ahead. The record therefore counts as deleted only if no
+   * running server still has it.
+   */
   public void truncated(String set, String name) {
     Key key = new Key(set, name);
     if (!exists(key)) {
@@ -163,7 +175,8 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
     if (change.by() == StoreWriter.USER
         && change.isRemoved()
         && (change.isOf(Kinds.CLUSTER) || change.isOf(Kinds.STATEFUL_SET))) {
-      // The user has interrupted these scale-downs, so their PVCs may hold the last replicas.
+      // Forget the pods that were removed since the cluster was last Ready. The user has
+      // interrupted their scale-down, so their PVCs may hold the last replicas.
       removed.values().removeIf(readyAt::isBefore);
       requested.clear();
     }
@@ -180,7 +193,8 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
       }
       checkIfStable();
     }
-    // Kubernetes cannot tell a kubelet that is cut off from a failed node.
+    // To Kubernetes, a disconnected kubelet looks the same as a failed Kubernetes node. The
+    // operator may therefore abandon the refills of all other pods.
     if (change.isOfDatabasePod()
         && change.after().pod().nodeUnreachable()
         && !change.before().pod().nodeUnreachable()) {
@@ -204,6 +218,7 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
     }
   }
 
+  /** Classifies the stop of a pod as a scale-down, a refill or a failure. */
   private void stopping(StoredObject pod, StoreWriter by) {
     String name = pod.key().name();
     boolean scaledDown =
@@ -336,12 +351,20 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
     }
   }
 
-  /** With few partitions, a node can get far more than its mean share and fill up unforeseen. */
+  /**
+   * Returns whether another running server is full. The operator cannot always predict that: the
+   * simulation has few partitions, so one server can get far more records than the average.
+   */
   private boolean hasFullPeer(Server server) {
     return mesh.running().stream()
         .anyMatch(peer -> !peer.equals(server) && isFull(peer, IntUnaryOperator.identity()));
   }
 
+  /**
+   * Returns whether the operator could finish the refill of a pod that it deleted at this time.
+   * That requires an unchanged clock, a refill that has not timed out, and a response from every
+   * ready pod.
+   */
   private boolean wasRefillPossible(Instant since) {
     noticeClockChange();
     return clockChangedAt.isBefore(since.minus(CLOCK_MATTERS))

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Checks that every Aerospike node's runtime configuration matches the spec. */
+/**
+ * Checks that every Aerospike node runs with the values of the spec for {@code proto-fd-max}, the
+ * replication factor, the log levels and the migration settings.
+ */
 public final class RuntimeConfigOracle implements Oracle {
   private static final String FILES = "proto-fd-max";
   private static final String COPIES = "replication-factor";
@@ -72,7 +75,10 @@ public final class RuntimeConfigOracle implements Oracle {
     }
   }
 
-  /** The workloads use only the console sink, whose default is {@code any info}. */
+  /**
+   * Checks the levels of three log contexts. Only the first sink is checked, because the workloads
+   * log only to the console. Without a sink in the spec, the level is {@code any info}.
+   */
   private void requireLogLevels(StoredObject pod, List<JsonObject> sinks) {
     List<String> lines =
         sinks.isEmpty() ? List.of("any info") : sinks.getFirst().list("context").texts();

@@ -11,8 +11,8 @@ import java.util.Optional;
 
 /**
  * Checks that the StatefulSet of a running rack never gets a pod template that no Kubernetes node
- * can run. The next restart or eviction would cost a pod. The user can accept that with {@code
- * lifecycle.preflight: false}.
+ * can run. With such a template, the next pod that is restarted or evicted would stay Pending. The
+ * user can accept that risk with {@code lifecycle.preflight: false}.
  */
 public final class SchedulableChangeOracle implements Oracle {
   private final ObjectStore store;
@@ -39,7 +39,10 @@ public final class SchedulableChangeOracle implements Oracle {
     return NodeCapacity.fitsSomeNode(set.spec().map("template").map("spec"));
   }
 
-  /** Pods that are new, about to be removed, hibernating or resuming are not protected. */
+  /**
+   * Returns whether the StatefulSet has a ready pod that the spec still requires. Always false if
+   * the cluster has no applied spec yet, hibernates or resumes, or has disabled the preflight.
+   */
   private boolean isRunning(StoredObject set) {
     List<String> desired =
         store.list(Kinds.CLUSTER).stream()

@@ -6,13 +6,15 @@ import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 
 /**
- * Checks that planned changes never make a server stop writes or evict records.
+ * Checks that planned changes never make a server stop writes or evict records. "Service" means
+ * serving clients here, and not a Kubernetes Service.
  *
- * <p>A cluster that is already full may have to interrupt its service to gain room. The run must
- * therefore start below all limits, and have no faults and no consent to a data loss.
+ * <p>Use this oracle only for a run that starts below all limits, because a cluster that is already
+ * full may have to interrupt its service to gain room. The run must also have no faults and no
+ * consent to a data loss.
  *
- * <p>There is one exception. If a hold (a pause of migrations) reaches the deadline in the spec,
- * the migrations that follow may stop writes. They must still not evict records.
+ * <p>The check has one exception. If a hold (a pause of migrations) reaches the deadline in the
+ * spec, the migrations that follow may stop writes. They must still not evict records.
  */
 public final class ServiceRemainsOracle implements Oracle, MeshListener {
   private final Mesh mesh;

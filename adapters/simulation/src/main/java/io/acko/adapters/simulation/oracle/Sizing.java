@@ -12,6 +12,7 @@ public record Sizing(Map<Setting, Long> values) {
     STORAGE_BYTES,
     INDEX_BUDGET_BYTES,
     STOP_WRITES_PERCENT,
+    /** The value of {@code stop-writes-avail-pct}. */
     AVAILABLE_PERCENT,
     EVICT_PERCENT,
     EVICT_INDEXES_PERCENT

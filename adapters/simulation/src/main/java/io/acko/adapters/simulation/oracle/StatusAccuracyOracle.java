@@ -36,10 +36,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Checks three rules for the status:
+ * Checks these rules for the status:
  *
  * <ul>
  *   <li>It reports Completed, Ready or Available only if the observed state supports that report.
+ *   <li>It reports servers that reject writes or have stopped responding.
  *   <li>It never depends on a write that has not happened.
  *   <li>It never returns to an older generation.
  * </ul>
@@ -50,9 +51,17 @@ public final class StatusAccuracyOracle implements Oracle {
   private final ObjectStore store;
   private final OracleViolations violations;
   private final ReconcileObservations views;
+
+  /** The version of the store when the current reconcile began. */
   private final Map<ClusterKey, Long> began = new TreeMap<>();
+
+  /** The objects whose write was reported as done in the current reconcile. */
   private final Map<ClusterKey, List<ObjectKey>> claimed = new TreeMap<>();
+
+  /** The responses of the Aerospike nodes in the current reconcile, by pod name. */
   private final Map<ClusterKey, Map<String, Reading<AerospikeNodeInfo>>> probed = new TreeMap<>();
+
+  /** The version of each object after the operator's last write that really reached the store. */
   private final Map<ObjectKey, Long> written = new TreeMap<>();
 
   public StatusAccuracyOracle(
@@ -111,6 +120,7 @@ public final class StatusAccuracyOracle implements Oracle {
     }
   }
 
+  /** Checks that the status reports nothing that contradicts the observed state. */
   private void requireShown(ClusterStatus status, ObservedCluster view) {
     // No workload changes a setting by hand.
     status
@@ -132,7 +142,11 @@ public final class StatusAccuracyOracle implements Oracle {
     }
   }
 
-  /** A pod that had joined and still runs must be named if its node did not respond. */
+  /**
+   * Checks the status when the server of a pod that had joined the cluster does not respond. If the
+   * pod still belongs to the cluster, the Degraded condition must name it, and the status must
+   * suggest an action.
+   */
   private void requireUnreachableShown(
       ClusterStatus status, ObservedCluster view, Map<String, Reading<AerospikeNodeInfo>> nodes) {
     String shown = status.trueCondition(ConditionType.DEGRADED).map(Condition::message).orElse("");
@@ -164,7 +178,12 @@ public final class StatusAccuracyOracle implements Oracle {
     }
   }
 
-  /** Without a free block, a server still writes to its open blocks. */
+  /**
+   * Returns whether a namespace or a set on the node rejects writes. A server without free blocks
+   * can still write to its open blocks, so a lack of blocks counts only after a write has failed.
+   *
+   * @param blocks the highest number of free blocks that counts as a lack of blocks
+   */
   private static boolean rejectsWrites(AerospikeNodeInfo node, int blocks) {
     for (var entry : node.namespaces().known().orElseGet(TreeMap::new).entrySet()) {
       ObservedNamespace namespace = entry.getValue();
@@ -191,6 +210,10 @@ public final class StatusAccuracyOracle implements Oracle {
     }
   }
 
+  /**
+   * Checks the phase Completed: the desired number of pods must be ready, up to date and in one
+   * Aerospike cluster.
+   */
   private void evaluate(ClusterKey key, ObservedCluster view) {
     long ready = view.pods().stream().filter(pod -> pod.ready() && !pod.terminating()).count();
     int desired = view.resource().spec().size();

@@ -40,6 +40,10 @@ public final class StuckRepairOracle implements Oracle {
   private Optional<Standstill> standstill = Optional.empty();
   private Instant since = Instant.MAX;
 
+  /**
+   * The broken pod, and the number of partitions that still have to migrate. A change of either
+   * counts as progress, and restarts the time limit.
+   */
   private record Standstill(String pod, Uid uid, int partitionsLeft) {}
 
   public StuckRepairOracle(

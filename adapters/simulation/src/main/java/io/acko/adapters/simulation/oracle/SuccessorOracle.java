@@ -24,7 +24,10 @@ public final class SuccessorOracle implements Oracle {
   private final DelayedWriteDetector late;
   private final OracleViolations violations;
 
-  /** The pods of the recorded restart that had no successor when the reconcile began. */
+  /**
+   * The pods whose restart is recorded in the status, but whose replacement Kubernetes would not
+   * have admitted or scheduled when the reconcile began.
+   */
   private final List<ObjectKey> obstructed = new ArrayList<>();
 
   public SuccessorOracle(

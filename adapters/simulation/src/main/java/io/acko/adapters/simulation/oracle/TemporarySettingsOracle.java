@@ -36,17 +36,31 @@ public final class TemporarySettingsOracle implements Oracle, MeshListener {
 
   private enum Hold {
     NONE,
+    /** Migrations are held for a pod that has not left the cluster yet. */
     EXPECTING,
+    /** Migrations are held, and the pod has left the cluster. */
     AWAY
   }
 
-  /** The time during which a server has a request or holds migrations. */
+  /**
+   * The time during which a {@link MigrationRequest} is set on a server, or the server holds
+   * migrations.
+   */
   private static final class Period {
     private final Server server;
+
+    /**
+     * The server's {@code migrate-threads} when the period began. A value other than the default of
+     * 1 counts as set by the user.
+     */
     private final int ownThreads;
+
     private Optional<Integer> requestedSize = Optional.empty();
     private Hold hold = Hold.NONE;
+
+    /** The number of Aerospike nodes at which the cluster is complete and the hold must end. */
     private int fullSize;
+
     private long sinceMillis;
     private int checksWithoutCause;
 
@@ -64,7 +78,8 @@ public final class TemporarySettingsOracle implements Oracle, MeshListener {
   /**
    * Creates the oracle.
    *
-   * @param maxHold the deadline that a server's pod reads now; empty if it has none
+   * @param maxHold returns the time limit for a hold, as the server's pod currently reads it. Empty
+   *     means no limit, and zero forbids holds
    */
   public TemporarySettingsOracle(
       Mesh mesh, Function<Server, Optional<Duration>> maxHold, OracleViolations violations) {
@@ -132,7 +147,8 @@ public final class TemporarySettingsOracle implements Oracle, MeshListener {
               .formatted(period.server, period.server.clusterView().size(), period.fullSize));
       return;
     }
-    // The agent can have seen the departure one check earlier.
+    // The migration agent in the pod may have seen the other pod leave before this oracle did. The
+    // hold may therefore end one check interval early.
     deadlineReached |=
         told.get().isPositive() && hasLasted(period, told.get().minus(CHECK_INTERVAL));
   }
@@ -162,6 +178,7 @@ public final class TemporarySettingsOracle implements Oracle, MeshListener {
     mesh.time().at(mesh.time().now() + CHECK_INTERVAL.toMillis(), () -> check(period));
   }
 
+  /** Returns whether the speed-up or the hold is still needed, and is within its time limit. */
   private boolean hasCause(Period period) {
     Server server = period.server;
     return switch (period.hold) {

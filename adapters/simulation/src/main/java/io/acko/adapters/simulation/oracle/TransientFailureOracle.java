@@ -49,27 +49,39 @@ import java.util.TreeSet;
  * <p>For a delayed write from a former leader, only the count is checked.
  */
 public final class TransientFailureOracle implements Oracle {
+  /** The default of {@code circuitBreaker.failureThreshold}. */
   private static final int LIMIT = 10;
+
   private static final double JITTER = 0.1;
 
   private final OperatorClock clock;
   private final OracleViolations violations;
   private final ReconcileObservations views;
+
+  /** How often the operator's clock had been changed when the current reconcile began. */
   private final Map<ClusterKey, Integer> settings = new TreeMap<>();
+
   private final Map<ClusterKey, Instant> began = new TreeMap<>();
+
+  /** The clusters whose current reconcile had a failure that the breaker may count. */
   private final Set<ClusterKey> failing = new TreeSet<>();
+
   private final DelayedWriteDetector late;
 
   /** The objects whose failed write the breaker counted last. */
   private final Map<ClusterKey, List<ObjectRef>> countedWrites = new TreeMap<>();
 
   /**
-   * When the backoff of the counted writes ends. After a failed status write, the status shows a
-   * different time.
+   * When the backoff for {@link #countedWrites} ends. The oracle keeps this time itself, because
+   * the stored status shows a different time if the status write failed.
    */
   private final Map<ClusterKey, Instant> countedUntil = new TreeMap<>();
 
-  /** The status writes that passed the threshold. Each is checked when its reconcile ends. */
+  /**
+   * The clusters whose breaker stayed closed in this reconcile, although the count has reached the
+   * failure threshold. This is allowed only if other work is unfinished, which is checked when the
+   * reconcile ends.
+   */
   private final Set<ClusterKey> pastThreshold = new TreeSet<>();
 
   public TransientFailureOracle(
@@ -175,6 +187,10 @@ public final class TransientFailureOracle implements Oracle {
     check(!trial.isBefore(earliest), "next trial at " + trial + ", expected from " + earliest);
   }
 
+  /**
+   * Checks a status write that changes a closed breaker. {@code failures} is the count before the
+   * write, or 0 if the count has started again.
+   */
   private void moved(StoreChange change, int failures, CircuitBreaker after) {
     int limit =
         change
@@ -198,6 +214,10 @@ public final class TransientFailureOracle implements Oracle {
     }
   }
 
+  /**
+   * Checks a failure that leaves the breaker closed. The count must rise by one, and the next
+   * attempt must be scheduled after the expected backoff.
+   */
   private void counted(StoreChange change, int failures, BreakerClosedState to, int limit) {
     check(to.failures() == failures + 1, "counted " + failures + ", then " + to.failures());
     ClusterKey key = new ClusterKey(change.key().namespace(), change.key().name());
@@ -209,6 +229,7 @@ public final class TransientFailureOracle implements Oracle {
     Instant earliest =
         began.getOrDefault(key, Instant.MIN).plusMillis((long) (nominal * (1 - JITTER)));
     Instant latest = clock.now().plusMillis((long) (nominal * (1 + JITTER)) + 1);
+    // The times cannot be compared if a former leader sent the write, or if the clock was changed.
     boolean otherTimes = late.isActive() || settings.getOrDefault(key, -1) != clock.changeCount();
 
     check(
@@ -242,6 +263,8 @@ public final class TransientFailureOracle implements Oracle {
         decision.at().isBefore(countedUntil.getOrDefault(key, Instant.MAX))
             ? countedWrites.getOrDefault(key, List.of())
             : List.of();
+    // Other work may continue while a failed write backs off. The reconcile counts as a retry only
+    // if it repeats such a write, or if the operator tracks no retries of single writes.
     boolean repeated =
         decision.retries().all().isEmpty()
             || decision.plan().planned().stream()
@@ -299,6 +322,7 @@ public final class TransientFailureOracle implements Oracle {
     }
   }
 
+  /** Returns the backoff after this many failures, without jitter. */
   private static Duration nominal(int failures, JsonObject spec) {
     Duration longest = BreakerLimits.maxBackoff(spec);
     Duration wait = BreakerLimits.initialBackoff(spec);

@@ -15,10 +15,19 @@ final class UserConsent {
   private final ObjectStore store;
   private final String namespace;
 
-  /** Consent covers the pods that exist while it is valid, because the operator acts later. */
+  /**
+   * The UIDs of all pods that existed while a consent was in effect. They stay covered after the
+   * consent ends, because the operator may act on the consent later.
+   */
   private final Set<String> pods = new TreeSet<>();
 
+  /**
+   * Whether the user's annotation accepts the loss of the namespace. A later spec change ends this
+   * consent.
+   */
   private boolean coversChange;
+
+  /** Whether {@code lifecycle.cacheNamespaces} lists the namespace. */
   private boolean permanent;
 
   UserConsent(ObjectStore store, String namespace) {

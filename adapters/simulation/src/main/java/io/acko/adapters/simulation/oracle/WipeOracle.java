@@ -52,7 +52,10 @@ public final class WipeOracle implements Oracle, MeshListener {
   /** The name of each pod that has existed, by UID. */
   private final Map<String, String> names = new TreeMap<>();
 
-  /** The UIDs of the failing pods whose refill the user asked for, and of their predecessors. */
+  /**
+   * The UIDs of the failing pods for which the user requested a refill (a restart with erased
+   * storage). Includes all earlier pods with the same name.
+   */
   private final Set<String> repaired = new TreeSet<>();
 
   /** The UIDs of the pods that may have accepted writes in isolation. */
@@ -62,7 +65,9 @@ public final class WipeOracle implements Oracle, MeshListener {
   private final Set<String> accepted = new TreeSet<>();
 
   /**
-   * The pods that answered the operator's last query. The operator cannot know of a later crash.
+   * The names of the pods that answered the operator's last query. The deletion of such a pod can
+   * count as a planned restart even if its server has crashed since, because the operator cannot
+   * know of that crash.
    */
   private final Set<String> answered = new TreeSet<>();
 
@@ -139,7 +144,10 @@ public final class WipeOracle implements Oracle, MeshListener {
     isolated.add(podUid(server));
   }
 
-  /** The volume for unmounted paths is named after the pod. */
+  /**
+   * Returns the UID of the server's pod. The simulation uses that UID as the name of the volume
+   * that holds all paths without a mount.
+   */
   private static String podUid(Server server) {
     return server.startParameters().mounts().otherwise();
   }
@@ -173,6 +181,7 @@ public final class WipeOracle implements Oracle, MeshListener {
       violations.report(
           this, "node " + server + " was wiped, but the operator had not restarted it");
     }
+    // Find the keys whose last readable copy was on the erased volume.
     Set<String> last = new TreeSet<>(client.currentIn(erased));
     mesh.data().stream()
         .filter(other -> other.namespace().equals(client.namespace()) && isReadable(other))

@@ -26,13 +26,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Counts the operator's creates and deletes for comparison with a fault-free run. Also checks that
- * it never deletes the PVC of a remaining pod or an object of a desired rack.
+ * Counts how often the operator creates and deletes each object, so that a test can compare the
+ * counts with those of a fault-free run.
+ *
+ * <p>Also reports the deletion of an object that is still needed: the PVC of a pod that remains in
+ * its StatefulSet, or the StatefulSet or ConfigMap of a rack in the spec. The method {@code
+ * deleted} has the exceptions.
  */
 public final class WriteBudgetOracle implements Oracle {
   private final ObjectStore store;
   private final OracleViolations violations;
   private final SortedMap<String, Integer> counts = new TreeMap<>();
+
+  /** Each cluster as the operator last observed it. */
   private final Map<ClusterKey, ClusterResource> seen = new TreeMap<>();
 
   /** The UIDs of the pods whose Kubernetes node has been unreachable. */
@@ -94,7 +100,11 @@ public final class WriteBudgetOracle implements Oracle {
     }
   }
 
-  /** A new rack of a cluster with eight pods starts without replicas. */
+  /**
+   * Returns whether the object is a StatefulSet that was created with 0 replicas, and whose spec
+   * has not changed since. This happens when a rack is added to a cluster that already has the
+   * maximum of eight pods.
+   */
   private static boolean hasNeverHadPods(StoredObject object) {
     return object.key().kind().equals(Kinds.STATEFUL_SET)
         && object.generation() == 1
@@ -161,6 +171,10 @@ public final class WriteBudgetOracle implements Oracle {
             set -> IntStream.range(0, set.replicas()).mapToObj(i -> set.key().name() + "-" + i));
   }
 
+  /**
+   * Returns whether the key names the StatefulSet or ConfigMap of a rack in the spec. False while
+   * the cluster is being deleted.
+   */
   private static boolean wants(ClusterResource cluster, ObjectKey key) {
     ObjectNames names = cluster.names();
     return !cluster.deleting()

@@ -1,10 +1,15 @@
 /**
- * Invariants that are checked during every simulation run, one class each.
+ * The oracles of the simulation. An oracle is a class that checks an invariant during a run. It
+ * sees the true state of the simulation, and not only what the operator has observed.
  *
- * <p>Oracles see the true state of the simulation. Most apply to every run. {@link
- * DurabilityOracle} and {@link LastReplicaOracle} need a client workload. {@link RevertOracle}
- * applies to a fifth of the runs outside the short profile. The counts of {@link WriteBudgetOracle}
- * are compared only in crash-point tests.
+ * <p>Most oracles apply to every run. Some need a special run, for example:
+ *
+ * <ul>
+ *   <li>{@link DurabilityOracle} and {@link LastReplicaOracle} need a client that writes.
+ *   <li>{@link RevertOracle} needs a run that changes the spec and reverts it.
+ *   <li>The counts of {@link WriteBudgetOracle} are compared only in tests that crash the operator
+ *       at a chosen point.
+ * </ul>
  */
 @NullMarked
 package io.acko.adapters.simulation.oracle;

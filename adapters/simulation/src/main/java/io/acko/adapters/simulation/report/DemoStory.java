@@ -32,7 +32,10 @@ public final class DemoStory {
     this.run = run;
   }
 
-  /** Prints the parts, and then the comparison of the two kinds of failure. */
+  /**
+   * Prints each part of the demo, and then a table that compares the permanent and the transient
+   * failure.
+   */
   public void print(TextWriter writer) {
     writer.line(
         "The operator runs against simulated Kubernetes and Aerospike, in virtual time (h:mm:ss).");

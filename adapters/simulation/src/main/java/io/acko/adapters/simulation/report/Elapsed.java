@@ -10,7 +10,10 @@ import java.util.stream.IntStream;
 final class Elapsed {
   private static final long MINUTE = 60;
   private static final long HOUR = 60 * MINUTE;
+
+  /** A length below this many seconds is shown with one decimal. */
   private static final double TENTH = 10;
+
   private static final double MILLIS = 1000;
 
   private Elapsed() {}
@@ -32,7 +35,10 @@ final class Elapsed {
     return clock.substring(0, clock.indexOf('.'));
   }
 
-  /** Formats times as {@code 0:12}, with more precision if that is needed to make them distinct. */
+  /**
+   * Formats times as hours and minutes, such as {@code 0:12}. If two results would be equal, all
+   * times get seconds, and if necessary tenths of a second.
+   */
   static List<String> distinctClocks(List<Duration> times) {
     List<String> clocks = times.stream().map(Elapsed::clock).toList();
     return IntStream.of(":00.0".length(), ".0".length(), 0)

@@ -21,11 +21,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The result of one scenario.
+ * The result of one scenario, such as an upgrade of the user's cluster.
  *
- * @param figures what was lost, how long it took, and the longest wait
+ * @param figures what was lost, how long the scenario took, and the longest wait
  * @param notes why the scenario did not pass, and the results of runs with other amounts of data.
- *     The advice in the operator's status is left out, because no run has tried it
+ *     The notes omit the advice in the operator's status, because the simulation has not tested
+ *     whether that advice helps
  */
 public record ScenarioVerdict(Outcome outcome, String figures, List<String> notes) {
   /** The shortest wait that is reported. Shorter waits are the normal checks between two steps. */
@@ -38,7 +39,10 @@ public record ScenarioVerdict(Outcome outcome, String figures, List<String> note
   private static final Pattern COMMAND_WITH_ID =
       Pattern.compile("run: kubectl annotate --overwrite -n \\S+ asc \\S+ [^\\s;]+");
 
-  /** Some messages explain how to consent to a data loss, which no run has tried. */
+  /**
+   * Matches the part of a message that explains how to consent to a data loss. It is removed from
+   * the notes, because the simulation has not tested that advice.
+   */
   private static final Pattern CONSENT_ADVICE =
       Pattern.compile("Allow one eviction .*?(?=Cause: )|; to accept the data loss, [^;]*");
 
@@ -86,7 +90,11 @@ public record ScenarioVerdict(Outcome outcome, String figures, List<String> note
     return outcome.text() + ". " + String.join("; ", notes);
   }
 
-  /** Classifies a run that started with its only action. */
+  /**
+   * Returns the verdict for a run with one action: an upgrade, a drain or the loss of a machine.
+   * The action must be at the start of the recording, because the reported duration is measured
+   * from there.
+   */
   public static ScenarioVerdict of(RunRecording run) {
     String figures = figures(run);
     if (run.chart().last().missing() > 0) {
@@ -106,7 +114,8 @@ public record ScenarioVerdict(Outcome outcome, String figures, List<String> note
       return new ScenarioVerdict(Outcome.OK, figures, List.of());
     }
     Optional<Problem> wait = pendingWait(run);
-    // A wait explains one failed check: that the cluster did not become stable.
+    // If the operator is still waiting, one check fails: the cluster did not become stable. Any
+    // further failed check has another cause, so the outcome is then FAILS.
     if (wait.isEmpty() || run.problems().size() > 1) {
       return explained(Outcome.FAILS, figures, Optional.empty(), run);
     }
@@ -165,7 +174,10 @@ public record ScenarioVerdict(Outcome outcome, String figures, List<String> note
     return String.join(", ", figures);
   }
 
-  /** The run goes on for a while after the cluster has settled. */
+  /**
+   * Returns the time until the phase became Completed for the last time, or "not finished". The
+   * length of the run would be too long, because the run continues after the cluster is stable.
+   */
   private static String duration(RunRecording run) {
     if (!run.passed() && run.chart().last().missing() == 0) {
       return "not finished";

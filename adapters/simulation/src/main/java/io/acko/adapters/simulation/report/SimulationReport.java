@@ -15,7 +15,7 @@ import java.util.Map;
 
 /** Renders a simulation run as one self-contained HTML file that is also well-formed XML. */
 public final class SimulationReport {
-  /** What a passed run does not show. The guide has the complete list. */
+  /** A notice for the reader about what the simulation does not test, even if the run passes. */
   public static final String LIMITS =
       "The simulation assumes that every image and address exists, and it does not know your machines or the size of your records. "
           + "See \"What is not simulated\" in the guide \"Simulate a change or a failure\".";

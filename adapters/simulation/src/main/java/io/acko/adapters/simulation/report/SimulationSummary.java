@@ -20,7 +20,10 @@ import java.util.SequencedMap;
 public record SimulationSummary(
     SequencedMap<String, String> figures, boolean passed, String conclusion, List<String> notes) {
 
-  /** Summarizes a run of a manifest, whose verdict also covers stopped writes and waits. */
+  /**
+   * Summarizes a run of the user's manifest. The verdict decides the result, so the run also does
+   * not pass if a server stopped writes or a change is still waiting.
+   */
   public static SimulationSummary of(RunRecording run, ScenarioVerdict verdict) {
     return new SimulationSummary(
         figuresOf(run),

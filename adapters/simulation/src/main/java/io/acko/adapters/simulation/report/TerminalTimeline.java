@@ -13,9 +13,15 @@ import java.util.Locale;
 
 /** Prints one line for each timeline entry: its time, the state of the cluster and its text. */
 public final class TerminalTimeline {
+  /** A longer time between two entries is shown on a separate line. */
   private static final Duration GAP = Duration.ofSeconds(30);
+
+  /** The width, in characters, of all columns before the entry's text. */
   private static final int LEFT = 69;
+
   private static final int LEAST_TEXT = 40;
+
+  /** The format of the columns for available Aerospike nodes and migrating partitions. */
   private static final String SERVERS = "%7s %6s  ";
 
   private final TerminalWriter out;

@@ -22,8 +22,9 @@ final class TimeAxis {
   static final int WIDTH = 1000;
 
   /**
-   * Long idle periods are compressed to 1/12 of the busy time, such as 5 minutes for a busy hour.
-   * They are never drawn shorter than {@link #NEVER_COMPRESSED}.
+   * Limits the width of an idle period to the busy time of the run divided by this number. For
+   * example, if a run is busy for an hour, a long idle period is drawn as 5 minutes. The limit is
+   * never below {@link #NEVER_COMPRESSED}.
    */
   private static final int IDLE_DIVISOR = 12;
 
@@ -32,7 +33,9 @@ final class TimeAxis {
 
   private static final Duration NEVER_COMPRESSED = Duration.ofMinutes(1);
 
+  /** The x coordinate of each timeline entry, by its time in milliseconds. */
   private final TreeMap<Long, Double> positions = new TreeMap<>();
+
   private final List<Span> compressed = new ArrayList<>();
 
   TimeAxis(EventLog timeline, List<Attempt> attempts) {
@@ -61,6 +64,7 @@ final class TimeAxis {
 
   /** The longest idle period that is drawn to scale, in milliseconds. */
   private static long longest(List<Duration> times) {
+    // The busy time is the sum of the gaps between entries. Each gap counts for at most a minute.
     long busy = 0;
     Duration last = Duration.ZERO;
     for (Duration time : times) {

@@ -233,7 +233,10 @@ final class TimelineCharts {
     return HEIGHT - HEIGHT * value / top;
   }
 
-  /** The growth of a counter per millisecond in each bucket. */
+  /**
+   * Divides the time axis into {@link #BUCKETS} parts of equal width, and returns the counter's
+   * growth per millisecond in each part.
+   */
   private double[] rates(ToLongFunction<ClusterSample> counter) {
     double[] rates = new double[BUCKETS];
     ClusterSample previous = samples.at(Duration.ZERO);
@@ -247,7 +250,10 @@ final class TimelineCharts {
     return rates;
   }
 
-  /** Positions from 0 to 100 that are near the entries' times and {@code spacing} apart. */
+  /**
+   * Returns the position of each entry's marker, in percent of the width. Markers that would
+   * overlap are moved {@code spacing} apart, or less if they would not all fit.
+   */
   private double[] spread(List<Entry> entries, double spacing) {
     double distance = Math.min(spacing, 100.0 / Math.max(1, entries.size()));
     double[] positions = new double[entries.size()];

@@ -13,16 +13,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A client that updates single bins and increments counters. Unlike a write of a whole record, such
- * an update depends on the stored record. The {@link PartialUpdateOracle} checks each update.
+ * A client that updates single bins and increments counters in records that represent bank
+ * accounts. Unlike a write of a whole record, such an update depends on the stored record. The
+ * {@link PartialUpdateOracle} checks each update.
  */
 final class AccountLoad {
-  /** The number of partitions in the fast model. */
+  /** The number of partitions that the simulated servers have with their fast settings. */
   private static final int PARTITIONS = 16;
 
   /**
-   * One account in each partition, which the client updates only when the cluster lacks it. An
-   * earlier update would copy the account to the running servers, and so hide the danger.
+   * One account in each partition. The client updates such an account only when the cluster is
+   * unhealthy and a read does not find it. That update creates an incomplete record, which can
+   * replace the complete record of a stopped server. An earlier update would copy the account to
+   * the running servers, and so hide this danger.
    */
   private static final List<String> DORMANT =
       IntStream.range(0, PARTITIONS).mapToObj(AccountLoad::keyInPartition).toList();

@@ -17,7 +17,7 @@ import java.util.List;
 /** Schedules and executes random {@link ScenarioAction}s. */
 final class ActionRunner {
 
-  /** The replication factor is 2. */
+  /** A scale-down stops at this size, so that the cluster can keep two copies of each record. */
   private static final int MIN_PODS = 2;
 
   private static final List<ScenarioAction> ACTIONS = List.of(ScenarioAction.values());
@@ -28,6 +28,8 @@ final class ActionRunner {
   private final SimulatedOperator operator;
   private final ScriptedWriteRejections rejections;
   private final RandomStream random;
+
+  /** Counts the actions, so that each spec change can use a new value. */
   private int turns;
 
   ActionRunner(SimulationEnvironment env) {

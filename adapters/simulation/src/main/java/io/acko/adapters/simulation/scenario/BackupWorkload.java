@@ -42,9 +42,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Runs a backup schedule with a short retention through disasters, restores, and faults of the
- * operator, the API server and the backup store. At the end, the number of backups must be within
- * the retention limit again. If data may have been lost, a person first confirms the newest backup.
+ * Runs a backup schedule that keeps only one or two backups. Meanwhile, data is lost and restored,
+ * and the operator, the API server and the backup store fail.
+ *
+ * <p>At the end, the number of backups must be within the retention limit again. If data may have
+ * been lost, the simulated user first confirms that the newest backup is good.
  */
 final class BackupWorkload {
   private static final List<String> KEYS =
@@ -69,12 +71,29 @@ final class BackupWorkload {
   private final SimulatedBackupStore store = new SimulatedBackupStore();
   private final BackupOracle oracle;
   private final BackupRetryOracle retries;
+
+  /** The schedule's {@code retention.maxCount}. */
   private final int kept;
+
   private BackupProcess process;
+
+  /**
+   * Counts the actions. The count gives unique names, and selects between the variants of an
+   * action.
+   */
   private int turns;
+
+  /** How often {@link #dip} has run. */
   private int dips;
+
   private int outages;
+
+  /**
+   * Whether an action outside {@link #HARMLESS} has run, so that the user may have to confirm a
+   * backup.
+   */
   private boolean needsPerson;
+
   private Instant end = Instant.MIN;
 
   private enum Action {
@@ -173,7 +192,10 @@ final class BackupWorkload {
     engine.runUntil(() -> !store.complete().isEmpty(), TIMEOUT);
   }
 
-  /** Shows the oracle what a restore would pick before a person has looked at the store. */
+  /**
+   * Creates a restore that names no backup, so that the oracle can check which backup the operator
+   * selects. This happens before the user's final confirmation.
+   */
   private void findBackup() {
     ObjectKey restore = key(BackupKind.RESTORE, "last");
     create(restore, JsonObject.build().put("source", STORE));
@@ -186,6 +208,7 @@ final class BackupWorkload {
     }
   }
 
+  /** Requires that the schedule takes a new backup, and deletes old backups down to its limit. */
   private void requireRetentionResumes() {
     env.user().spec().override(JsonObject.EMPTY);
     env.user().edit(cluster -> cluster.with("spec", cluster.map("spec").without("bootstrap")));
@@ -319,8 +342,8 @@ final class BackupWorkload {
   }
 
   /**
-   * Deletes a quarter of the records in each of three backup intervals. A single drop of that size
-   * is tolerated.
+   * Deletes a quarter of the records in each of three backup intervals. The operator tolerates a
+   * single drop of that size, but together the drops remove more than half of the records.
    */
   private void loseGradually() {
     for (int step = 0; step < 3; step++) {
@@ -337,7 +360,10 @@ final class BackupWorkload {
     extendRun(INTERVAL.multipliedBy(4));
   }
 
-  /** Leaves time for the backups and the retention that follow, before a person confirms. */
+  /**
+   * Makes the run last at least this much longer. The schedule can then take and delete further
+   * backups before the user's final confirmation.
+   */
   private void extendRun(Duration time) {
     end = Collections.max(List.of(end, engine.now().plus(time)));
   }
@@ -394,7 +420,9 @@ final class BackupWorkload {
     }
   }
 
-  /** Runs the command that the status of the schedule names. */
+  /**
+   * Confirms the backup that the status of the schedule reports as unconfirmed, if there is one.
+   */
   private void confirm() {
     objects
         .get(SCHEDULE)

@@ -7,7 +7,10 @@ import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import java.time.Duration;
 
-/** Fills a stable cluster with records that have a TTL, and take two minutes to load from disk. */
+/**
+ * Fills a stable cluster with records that have a TTL. A server that starts from its disk needs two
+ * minutes to load them.
+ */
 public final class BulkFill {
   private static final int RECORD_BYTES = 1024;
 

@@ -9,7 +9,12 @@ import java.util.regex.Pattern;
 
 /** One of the remedies that the operator suggests in a message about insufficient capacity. */
 record CapacityAdvice(String text) {
+  /**
+   * Matches an edit such as "raise filesize to 512M". The groups are the setting, the number, and
+   * an optional M for MiB.
+   */
   private static final Pattern EDIT = Pattern.compile("(?:set|raise|and) ([a-z.-]+) to (\\d+)(M?)");
+
   private static final Pattern COMMAND = Pattern.compile("asinfo -v '([^']+)'");
   private static final Pattern SEPARATOR = Pattern.compile(", or |; ");
 

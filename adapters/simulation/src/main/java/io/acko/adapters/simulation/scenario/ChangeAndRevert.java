@@ -12,7 +12,10 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import java.util.List;
 
-/** Changes the spec of a stable cluster, reverts it, and compares the result. */
+/**
+ * Changes the spec of a stable cluster and reverts it. The Kubernetes objects must then be the same
+ * as before.
+ */
 final class ChangeAndRevert {
   private static final double SHARE = 0.2;
   private static final String CLAIMS = Kinds.PVC + "/";
@@ -79,6 +82,10 @@ final class ChangeAndRevert {
     };
   }
 
+  /**
+   * Returns one line for each object to compare. PVCs are left out, because a scale-down may retain
+   * them.
+   */
   private List<String> picture() {
     return EndState.of(env.kubernetes().store()).stream()
         .filter(line -> !line.startsWith(CLAIMS))

@@ -35,7 +35,13 @@ public final class ClientLoad {
     this(env, NAMESPACE, KEYS, PAUSE, "load");
   }
 
-  /** Creates a client for one namespace that pauses after each write. */
+  /**
+   * Creates a client for one Aerospike namespace.
+   *
+   * @param keys how many keys the client keeps updating
+   * @param pause the time between two updates
+   * @param random the name of the client's random stream
+   */
   public ClientLoad(
       SimulationEnvironment env, String namespace, int keys, Duration pause, String random) {
     this.env = env;
@@ -128,6 +134,8 @@ public final class ClientLoad {
     if (new TrueClusterHealth(env).isHealthy() && firstPath().isPresent()) {
       return lost();
     }
+    // Start with the keys that an empty cluster would have lost. Then remove each key for which a
+    // current copy still exists.
     Set<String> keys = new TreeSet<>(lostKeys(_ -> new DataPath.Read.NotFound()));
     env.aerospike().mesh().data().stream()
         .filter(data -> data.namespace().equals(namespace))
@@ -136,11 +144,18 @@ public final class ClientLoad {
     return List.copyOf(keys);
   }
 
+  /**
+   * Returns the keys whose acknowledged write the cluster does not serve now. Also empty if there
+   * is no server to read from.
+   */
   List<String> lost() {
     return firstPath().map(through -> lostKeys(through::read)).orElse(List.of());
   }
 
-  /** Empty if no server has the namespace, for example because the spec no longer lists it. */
+  /**
+   * Returns a connection through the first pod that offers one. Empty if no server has the
+   * namespace, for example because the spec no longer lists it.
+   */
   private Optional<DataPath> firstPath() {
     return env.user().pods().stream()
         .flatMap(pod -> env.aerospike().through(pod.key(), namespace).stream())

@@ -13,14 +13,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The maximum time to reach the desired state after faults stop: the breaker's remaining delay,
- * plus {@link #ONCE}, plus {@link #EACH} for every pod to remove or create.
+ * The maximum time to reach the desired state after faults stop. It is the sum of the breaker's
+ * remaining delay, {@link #ONCE}, and {@link #EACH} for every existing pod and for every desired
+ * pod.
  */
 final class ConvergenceDeadline {
-  /** The maximum crash loop, reconcile and status write backoffs, 5 min each. */
+  /**
+   * Time for three backoffs of at most 5 min each: of a crashing container, of a reconcile and of a
+   * status write.
+   */
   private static final Duration ONCE = Duration.ofMinutes(15);
 
-  /** Termination (30 s), startup (35 s), migrations, two stability checks and PDB retries. */
+  /**
+   * Time to remove or create one pod. Covers its termination and startup, migrations, two stability
+   * checks and PDB retries.
+   */
   private static final Duration EACH = Duration.ofMinutes(5);
 
   private ConvergenceDeadline() {}

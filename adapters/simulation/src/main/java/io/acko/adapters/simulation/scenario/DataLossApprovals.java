@@ -18,8 +18,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * A user who accepts data loss by running the command that the status shows. The ID of a change
- * differs between a real and a simulated cluster, so it is never taken from a file.
+ * A user who accepts data loss by running the {@code kubectl annotate} command that the status
+ * shows. The annotation contains the ID of the change. That ID differs between a real and a
+ * simulated cluster, so it is always read from the simulated status, and never from a file.
  */
 public final class DataLossApprovals implements StoreChange.Listener {
   private static final Pattern COMMAND =

@@ -12,12 +12,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Refill restarts of a cluster on PVCs, under faults and with clients that write, delete and
- * truncate.
+ * Restarts the pods of a cluster on PVCs with a refill: a pod starts with emptied storage, and gets
+ * its records from the other Aerospike nodes. Meanwhile, clients write, delete and truncate. The
+ * faults begin when the operator has recorded the first refill.
  *
- * <p>In 40 % of the runs, one node fails at a time and no write may be lost. In the others, any
- * fault can occur at any time, also while a pod waits for its wipe. The faults begin when the
- * operator has recorded the first refill.
+ * <p>In 40 % of the runs, one node fails at a time and no write may be lost. In the other runs, any
+ * fault can occur at any time, even while a pod waits for its storage to be erased.
  */
 final class DeletesWorkload {
 
@@ -108,7 +108,8 @@ final class DeletesWorkload {
     env.operator().setCrashPlan(OperatorCrashes.random(env, rate, () -> faultsEnabled));
     EnvironmentFaults environmentFaults = new EnvironmentFaults(env, 1);
     boolean allTypes = random.happens(0.5) || scheduler.isReplaying();
-    // Many of these faults make the operator abandon a refill, which exempts its deleted records.
+    // Only some runs have environment faults. Many of these faults make the operator abandon a
+    // refill, and the oracle then allows deleted records to return.
     if (random.happens(0.4) || scheduler.isReplaying()) {
       environmentFaults.begin(
           concurrent && allTypes ? List.of(FaultType.values()) : DurabilityWorkload.HARMLESS);

@@ -14,8 +14,9 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Makes random spec changes and fails single nodes. These events are spread over a long time, so
- * that the oracles can excuse few data losses.
+ * Makes random spec changes and lets one Aerospike node fail at a time. The oracles may excuse a
+ * data loss after overlapping failures, which could hide a bug. The events are therefore spread
+ * over a long time.
  */
 final class DurabilityWorkload {
 
@@ -26,8 +27,9 @@ final class DurabilityWorkload {
   private static final int LOW_LIMIT_PERCENT = 2;
 
   /**
-   * Excludes node failures, which {@link PodFaults} injects one at a time, and split brain, in
-   * which Community Edition loses conflicting writes regardless of the operator.
+   * The fault types that do not lose records by themselves. Node failures are left out, because
+   * {@link PodFaults} injects them one at a time. Split brain and wrong server clocks are left out,
+   * because Community Edition then loses conflicting writes regardless of the operator.
    */
   static final Set<FaultType> HARMLESS =
       EnumSet.complementOf(
@@ -93,7 +95,8 @@ final class DurabilityWorkload {
   }
 
   /**
-   * Runs after the faults, because the PDB cannot follow a failure that the operator has not seen.
+   * Drains Kubernetes nodes in some runs. Call it after the faults have ended: until the operator
+   * has seen a failure, the PDB may still allow an unsafe pod eviction.
    */
   private void drainNodes() {
     RandomStream drains = engine.seed().stream("drains");

@@ -22,7 +22,10 @@ final class EndState {
         .toList();
   }
 
-  /** Compares hashes, not revisions: a dynamically reconfigured pod keeps an old revision. */
+  /**
+   * Returns the hashes of the pod's spec and configuration. The StatefulSet revision cannot be
+   * compared instead, because a pod that was reconfigured without a restart keeps its old revision.
+   */
   private static String made(StoredObject pod) {
     return pod.annotation(ObjectNames.POD_SPEC_HASH).orElse("")
         + pod.annotation(ObjectNames.CONFIG_HASH).orElse("");
@@ -43,6 +46,7 @@ final class EndState {
         + status.failedReconcileCount();
   }
 
+  /** Removes the annotations whose value depends on a resourceVersion or a generation. */
   static JsonObject withoutVersions(JsonObject object) {
     JsonObject metadata = object.map("metadata");
     JsonObject annotations = metadata.map("annotations");

@@ -22,8 +22,14 @@ import java.util.Locale;
  * nodes. Each fault type and each occurrence has its own random stream.
  */
 final class EnvironmentFaults {
+  /** The probability that a run enables a given fault type. */
   private static final double SHARE = 0.3;
+
+  /**
+   * Each fault type draws its mean interval, in seconds, between this value and {@link #RAREST}.
+   */
   private static final double MOST_FREQUENT = 15;
+
   private static final double RAREST = 240;
   private static final List<ObjectKind> KINDS = ObjectKind.watched();
   private static final Duration LEASE = Duration.ofSeconds(15);
@@ -44,12 +50,16 @@ final class EnvironmentFaults {
     WATCH_REPEATS,
     WATCH_COALESCES,
     WATCH_OF_ONE_KIND_LATE,
+    /** A watch reconnects to an API server that has outdated data. */
     SERVER_BEHIND,
     ANSWER_504,
     CONNECTION_RESET,
     FORBIDDEN_WINDOW,
     CALLS_SLOW,
     OPERATOR_PAUSED,
+    /**
+     * The operator freezes until a new leader has taken over, and then sends its pending writes.
+     */
     OPERATOR_OVERTAKEN,
     CLOCK_SKEWED,
     CLOCK_JUMPS,
@@ -61,6 +71,7 @@ final class EnvironmentFaults {
     SERVER_CUT_OFF,
     POD_DELETED_BY_FORCE,
     WEBHOOK_DOWN,
+    /** Writes of the AerospikeCluster fail, because the API server does not serve its CRD. */
     DEFINITION_UNSERVED,
     HOSTS_TAINTED,
     VOLUMES_SLOW,
@@ -214,7 +225,7 @@ final class EnvironmentFaults {
     }
   }
 
-  /** Usually milliseconds, occasionally ten seconds. */
+  /** Draws the delay of a call: usually milliseconds, and rarely up to ten seconds. */
   private Duration heavyTailed(RandomStream random) {
     return over
         ? Duration.ZERO

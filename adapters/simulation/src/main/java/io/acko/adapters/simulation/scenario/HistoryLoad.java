@@ -100,9 +100,12 @@ final class HistoryLoad {
   }
 
   /**
-   * Ends the truncations. No statistic counts truncated records, so the first truncation after a
-   * server starts changes the forecast of record evictions for a restart. The status and the PDB
-   * then change too, which is correct.
+   * Ends the truncations, so that the cluster can become idle.
+   *
+   * <p>The operator forecasts whether a restart would evict records. No server statistic counts
+   * truncated records, so the first truncation after a server starts changes that forecast. The
+   * operator then correctly updates the status and the PDB, but an idle cluster must cause no
+   * writes.
    */
   void stopTruncating() {
     truncates = false;
@@ -146,6 +149,10 @@ final class HistoryLoad {
     }
   }
 
+  /**
+   * Writes a record with a short TTL. The client forgets the record just before it expires, so that
+   * the expiration does not count as a loss.
+   */
   private void writeExpiring(String key) {
     write(key, SHORT_TTL);
     env.engine().after(SHORT_TTL.minus(PAUSE), () -> client().forget(key));
@@ -168,8 +175,8 @@ final class HistoryLoad {
   }
 
   /**
-   * Follows the advice in the status if a refill is blocked by deleted records that returned after
-   * a crash.
+   * Repeats the client's deletes if the status advises that. This happens when deleted records have
+   * returned after a crash and block a refill (a restart with emptied storage).
    */
   private void deleteAgainIfRequested() {
     if (env.user()

@@ -13,14 +13,18 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
- * Makes a pod of a half-full cluster leave, and disturbs the hold (pause) of migrations that
- * follows.
+ * Injects faults while migrations are held (paused). First, one pod of a half-full cluster is
+ * evicted or restarted. The other Aerospike nodes have no room for its records, so they hold
+ * migrations while it is away.
  */
 final class HoldFaults {
   private static final Duration DEPARTURE_TIME = Duration.ofMinutes(2);
   private static final Duration ABSENCE = Duration.ofSeconds(20);
 
-  /** Longer than any wait that the oracles allow a repair. */
+  /**
+   * How long a pod stays unschedulable. This is longer than any time limit that the oracles set for
+   * a repair.
+   */
   private static final Duration LONG_ABSENCE = Duration.ofMinutes(11);
 
   private final SimulationEnvironment env;

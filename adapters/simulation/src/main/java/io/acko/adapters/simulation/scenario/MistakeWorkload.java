@@ -33,9 +33,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The user makes one {@link Mistake}, and later reverts or corrects it. In some runs a {@link
- * StatefulSetRemoval} comes in between. There are no other faults, and the user never consents to a
- * loss. Only an {@link IrreversibleEdit} may stay.
+ * The user makes one {@link Mistake} in a manifest, and later reverts or corrects it. In some runs
+ * a {@link StatefulSetRemoval} comes in between. There are no other faults, and the user never
+ * consents to a data loss. The revert must succeed, unless the mistake is an {@link
+ * IrreversibleEdit}.
  */
 final class MistakeWorkload {
   private static final Mistakes MISTAKES = new Mistakes();
@@ -49,7 +50,10 @@ final class MistakeWorkload {
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(2);
   private static final Duration REACTION_TIME = Duration.ofSeconds(30);
 
-  /** A host that lacks every directory and host name containing "absent", and 192.0.2.0/24. */
+  /**
+   * The host of every server. Directories and host names that contain "absent" do not exist there,
+   * and a server cannot bind to an address in 192.0.2.0/24.
+   */
   private static final HostEnvironment HOST =
       new HostEnvironment() {
         @Override
@@ -68,6 +72,7 @@ final class MistakeWorkload {
         }
       };
 
+  /** The state of the cluster when the user makes the mistake. */
   private enum Moment {
     STABLE,
     CREATION,
@@ -89,7 +94,7 @@ final class MistakeWorkload {
   /** The cluster without the mistake. */
   private JsonObject intended;
 
-  /** The mistake, its correction, or nothing. */
+  /** What {@link #apply} changes in the manifest: the mistake, its correction, or nothing. */
   private UnaryOperator<JsonObject> edit = UnaryOperator.identity();
 
   /** Whether a server has started or a PVC has grown since the mistake was made. */
@@ -223,6 +228,11 @@ final class MistakeWorkload {
     return apply();
   }
 
+  /**
+   * Reverts or corrects the mistake. If an irreversible mistake has taken effect, the webhook or
+   * the operator may refuse that. The user then keeps the mistake, or uses a new data file if the
+   * mistake was the name of an Aerospike namespace.
+   */
   private void takeBack() {
     List<FieldVariation> corrections = MISTAKES.corrections(mistake, moment == Moment.CREATION);
     edit = UnaryOperator.identity();
@@ -263,6 +273,11 @@ final class MistakeWorkload {
     return new FieldEdit(NAMESPACES + "[" + index + "].storage-engine.file", NEW_FILE);
   }
 
+  /**
+   * Returns to a single pod after a mistake has added pods. With replication factor 1, an added pod
+   * has the only copy of some records. The user therefore first changes to two pods with two
+   * copies.
+   */
   private void revertWithTwoReplicas() {
     setSizeAndFactor(2);
     apply();
@@ -320,7 +335,10 @@ final class MistakeWorkload {
     intended = new FieldEdit(path, value).applyTo(intended);
   }
 
-  /** Waits for a random time. Short waits are more likely, because they interrupt the operator. */
+  /**
+   * Waits for a random time. Short waits are drawn more often, so that the next edit often arrives
+   * while the operator is still working.
+   */
   private void pause(String name, Duration longest) {
     double share = Math.pow(random.nextDouble(), 2);
     Duration drawn = Duration.ofMillis((long) (share * longest.toMillis()));

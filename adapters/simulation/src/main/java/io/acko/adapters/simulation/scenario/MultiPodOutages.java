@@ -14,8 +14,8 @@ final class MultiPodOutages {
   private static final double SHARE_OF_RUNS = 0.4;
 
   /**
-   * Long enough for the operator to observe a new cluster. The oracles exempt an unobserved
-   * cluster.
+   * Long enough for the operator to observe a new cluster. If the outage came earlier, the oracles
+   * would excuse its damage.
    */
   private static final Duration OBSERVATION_TIME = Duration.ofSeconds(70);
 

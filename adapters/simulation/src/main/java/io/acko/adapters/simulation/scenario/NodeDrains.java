@@ -16,7 +16,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Evicts pods as fast as the PDB allows while the operator does not apply the spec. */
+/**
+ * Simulates node drains at a time when the operator does not apply the spec, for example because
+ * the cluster is paused. Pods are evicted as fast as the PDB allows.
+ */
 final class NodeDrains {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
   private static final Duration LEAD_TIME = Duration.ofSeconds(30);

@@ -58,7 +58,10 @@ final class NodeFaults {
     env.kubernetes().failNodeOf(pod.key(), outage);
   }
 
-  /** Returns whether the pod is evicted or gone. Without a PDB, an eviction is a plain deletion. */
+  /**
+   * Tries once to evict the pod, and returns whether it is evicted or already gone. Without a PDB,
+   * the eviction is recorded as a deletion by the user.
+   */
   boolean drain(StoredObject pod) {
     ObjectStore store = env.kubernetes().store();
     boolean hasPdb = !store.list(ObjectKind.POD_DISRUPTION_BUDGET.kind()).isEmpty();
@@ -76,8 +79,9 @@ final class NodeFaults {
   }
 
   /**
-   * Force-deletes a pod while its server keeps running, which duplicates the node ID. A PVC
-   * prevents this, because it cannot be mounted twice.
+   * Force-deletes a pod. If the pod has no PVC, its server keeps running for {@code span}, so the
+   * old and the new server have the same node ID. With a PVC, the old server does not keep running,
+   * because the PVC cannot be mounted twice.
    */
   void deleteByForce(StoredObject pod, Duration span) {
     takesEffectWithin(span.plus(NOTICED));
@@ -102,7 +106,10 @@ final class NodeFaults {
     engine.after(span, () -> env.kubernetes().delayVolumesBy(Duration.ZERO));
   }
 
-  /** Rejects the creation of objects of a kind. The user can always create the cluster. */
+  /**
+   * Rejects the creation of objects of this kind for {@code span}. An AerospikeCluster is never
+   * rejected, so that the user can always create the cluster.
+   */
   void exhaustQuota(String kind, Duration span) {
     takesEffectWithin(span.plus(NOTICED));
     if (kind.equals(Kinds.CLUSTER)) {
@@ -113,6 +120,7 @@ final class NodeFaults {
     engine.after(span, () -> env.kubernetes().store().lift(quota));
   }
 
+  /** Sets the clock of the pod's server ahead. */
   void skew(StoredObject pod, Duration ahead) {
     env.aerospike().server(pod.key()).ifPresent(server -> server.skew(ahead));
   }

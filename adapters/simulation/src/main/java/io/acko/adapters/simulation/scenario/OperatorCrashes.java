@@ -7,7 +7,7 @@ import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Random operator crashes at writes. */
+/** Crashes the operator at random, just before or just after one of its writes. */
 final class OperatorCrashes {
   private OperatorCrashes() {}
 

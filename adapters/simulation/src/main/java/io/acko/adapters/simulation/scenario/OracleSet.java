@@ -57,7 +57,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Creates the oracles of a run and registers them as listeners. */
+/**
+ * Creates the oracles of a run and registers them as listeners. An oracle checks one invariant. The
+ * {@code check...} methods add the oracles that only some runs need.
+ */
 public final class OracleSet {
   private final OracleViolations violations;
   private final ConvergenceOracle convergence;
@@ -163,7 +166,10 @@ public final class OracleSet {
     return new DurabilityOracle(client, violations);
   }
 
-  /** Adds the oracles for a run in which faults alone can lose writes. */
+  /**
+   * Adds the oracles for a run in which the injected faults can lose writes even if the operator is
+   * correct.
+   */
   HistoryOracle checkHistory(SimulationEnvironment env, SimulatedClient client) {
     HistoryOracle history = history(env, client);
     checkDisruptions(env, client, history);
@@ -207,6 +213,7 @@ public final class OracleSet {
     return add(env, new RepairOracle(env.engine(), env.kubernetes().store(), violations));
   }
 
+  /** Adds the oracle that forbids stop-writes and record evictions during planned changes. */
   void checkService(SimulationEnvironment env) {
     add(env, new ServiceRemainsOracle(env.aerospike().mesh(), temporarySettings, violations));
   }
@@ -312,6 +319,7 @@ public final class OracleSet {
     all.stream().filter(oracle -> !(oracle instanceof BreakerExitOracle)).forEach(Oracle::ended);
   }
 
+  /** Lets every oracle make its final checks at the end of the run. */
   void ended() {
     all.forEach(Oracle::ended);
   }

@@ -18,11 +18,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Injects random pod and Kubernetes node failures, one at a time and only into a stable cluster
- * between reconciles. Overlapping failures would lose records regardless of the operator.
+ * Injects random failures of pods and Kubernetes nodes, always between two reconciles. Overlapping
+ * failures would lose records regardless of the operator, so each fault waits for a stable cluster.
+ * {@link #planConcurrent} turns that wait off.
  *
- * <p>Evictions rely on the PDB instead and may happen during a change. After a fault they wait
- * until the operator has updated the PDB (ADR 0027).
+ * <p>A pod eviction may also happen during a change, because the PDB must refuse it if it is
+ * unsafe. After another fault, however, the PDB may be outdated. The eviction then waits until the
+ * PDB has been updated to block all evictions, or until the cluster is stable (ADR 0027).
  */
 final class PodFaults {
   private static final Duration RETRY_DELAY = Duration.ofMillis(700);
@@ -36,11 +38,19 @@ final class PodFaults {
   private final ReconcileInProgress reconcileRun;
   private final RandomStream random;
   private final RandomStream hosts;
+
+  /** The UIDs of the pods whose server currently does not respond. */
   private final Set<String> silent = new TreeSet<>();
+
   private boolean over;
   private boolean concurrent;
+
+  /** True from a fault until the PDB is next updated to block all evictions. */
   private boolean unnoticed;
+
+  /** When the last fault is assumed to have taken full effect. */
   private Instant recoveredAt = Instant.MIN;
+
   private boolean hostLost;
 
   private enum Kind {
@@ -102,6 +112,7 @@ final class PodFaults {
       return;
     }
     Kind kind = Kind.valueOf(scheduled.name());
+    // If true, this fault does not have to wait for a stable cluster.
     boolean guarded =
         (kind == Kind.POD_EVICTED ? !unnoticed : concurrent) && !env.user().pods().isEmpty();
     if (reconcileRun.isActive() || !(guarded || health.isHealthy())) {

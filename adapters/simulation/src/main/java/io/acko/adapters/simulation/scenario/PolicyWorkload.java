@@ -134,7 +134,8 @@ final class PolicyWorkload {
     List<String> names = options.stream().map(String::valueOf).toList();
     String drawn = names.get(random.nextInt(names.size()));
     String chosen = scheduler.text(ACTOR, name, drawn, names.getFirst());
-    // A shrunk script can name an option that its other choices no longer offer.
+    // When the script of a failed run is shrunk, some choices are removed. A remaining choice can
+    // then name an option that is not in the list. Use the first option in that case.
     return options.get(Math.max(0, names.indexOf(chosen)));
   }
 

@@ -23,12 +23,15 @@ final class ProductionCluster {
   private static final int AVAILABLE_PERCENT = 5;
 
   /**
-   * Multiplies the storage size in runs with large records. The data file can still double twice
-   * within 2 TiB.
+   * The factor by which the storage is larger in runs with large records. Later changes can still
+   * double the data file twice without exceeding the maximum of 2 TiB.
    */
   private static final int LARGE_SCALE = 128;
 
-  /** With less data, a partition would have too few large records. */
+  /**
+   * The lowest storage usage in runs with large records. With less data, a partition would have too
+   * few records.
+   */
   private static final int LEAST_LARGE_PERCENT = 25;
 
   private static final int DEFRAG_PERCENT = 50;
@@ -36,20 +39,29 @@ final class ProductionCluster {
   /** The highest percentage of the blocks that is occupied at the start. It is below all limits. */
   private static final int OCCUPIED_PERCENT = 88;
 
-  /** Leaves room on the PVCs for every larger file. */
+  /**
+   * Multiplies the size of the PVCs, so that the data files still fit after a change enlarges them.
+   */
   private static final int PVC_FACTOR = 25;
 
   private static final Duration FIRST_EXPIRATION = Duration.ofDays(7);
+
+  /** Some runs simulate an earlier eviction of the records that expire within this time. */
   private static final Duration EARLIER_CUTOFF = FIRST_EXPIRATION.plusDays(1);
 
   private final SimulationEnvironment env;
   private final RandomStream random;
   private final int fillPercent;
+
+  /** The percentage of the records that have a TTL. */
   private final int ttlPercent;
+
   private final int recordBytes;
   private final boolean pvcs;
   private final boolean fragmented;
   private final boolean largeRecords;
+
+  /** How long a server needs to load its records from disk. */
   private final Duration coldStart;
 
   ProductionCluster(SimulationEnvironment env) {
@@ -146,6 +158,7 @@ final class ProductionCluster {
         Collections.max(placement.held(BulkRecords.PARTITIONS, spec.replicationFactor()).values());
     long live = recordsIn(fillPercent) / partitions;
     long expiring = Math.ceilDiv(live * ttlPercent, 100);
+    // Dead records were evicted earlier, but are still on disk. All counts are per partition.
     long dead =
         hasEvicted && spec.hasPvcs()
             ? recordsIn(Math.min(deadPercent, mostPercent() - fillPercent)) / partitions
@@ -163,7 +176,8 @@ final class ProductionCluster {
     if (fragmented) {
       mesh.fragment();
     }
-    // The statistics prove that no record has a TTL only while the record count stays the same.
+    // If no record has a TTL, the client must not add or delete records. The server statistics
+    // prove that no record has a TTL only while the record count stays the same.
     if (ttlPercent == 0) {
       load.beginUpdates();
     } else {
@@ -191,7 +205,10 @@ final class ProductionCluster {
     env.user().applySpec();
   }
 
-  /** Draws from seconds to an hour. Few are long, because a run costs by its virtual time. */
+  /**
+   * Draws a duration between two seconds and an hour. Most results are at most a minute, because
+   * more virtual time takes longer to simulate.
+   */
   static Duration duration(RandomStream random) {
     Duration longest = random.happens(0.05) ? Duration.ofHours(1) : Duration.ofMinutes(1);
     return random.between(Duration.ofSeconds(2), longest);
@@ -201,7 +218,11 @@ final class ProductionCluster {
     return largeRecords ? LARGE_SCALE : 1;
   }
 
-  /** Returns the percentage of data that occupies {@link #OCCUPIED_PERCENT} of the blocks. */
+  /**
+   * Returns the highest storage usage, in percent, with which a run may start. Blocks are only
+   * partly filled with records, so this usage already occupies {@link #OCCUPIED_PERCENT} of the
+   * blocks.
+   */
   private int mostPercent() {
     WriteBlocks blocks = new WriteBlocks(recordBytes, DEFRAG_PERCENT);
     double perRecord = fragmented ? blocks.perOverwrittenRecord() : blocks.perFreshRecord();

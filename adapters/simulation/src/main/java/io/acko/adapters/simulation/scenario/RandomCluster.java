@@ -12,12 +12,14 @@ import java.time.Duration;
 /** Chooses the initial cluster of a random run, and how full it is. */
 final class RandomCluster {
   /**
-   * The percentage of runs with 1, 2, and up to 8 pods. Twice the pods cost about four times as
-   * much.
+   * The percentage of runs for each cluster size, from 1 pod to 8 pods. Large clusters are rare,
+   * because twice as many pods cost about four times as much to simulate.
    */
   private static final int[] SIZES = {8, 30, 42, 11, 3, 1, 1, 4};
 
+  /** The percentage of runs for each replication factor, from 1 to 3. */
   private static final int[] REPLICATION_FACTORS = {10, 75, 15};
+
   private static final Duration SLOW_POLL_INTERVAL = Duration.ofSeconds(8);
   private static final Duration CREATION = Duration.ofMinutes(20);
 
@@ -25,17 +27,22 @@ final class RandomCluster {
   private static final Duration FILL_TIME = Duration.ofSeconds(70);
 
   /**
-   * The eviction threshold. It is low, so that no node reaches stop-writes although the model's few
-   * partitions are spread unevenly.
+   * The storage usage at which a server evicts records. The simulation has few partitions, so some
+   * Aerospike nodes get much more data than others. The value is low, so that even those nodes do
+   * not reach stop-writes.
    */
   private static final int EVICT_USED_PERCENT = 12;
 
-  /** The record count. It is so high that the client's later records hardly change the usage. */
+  /**
+   * How many records with a TTL fill the cluster. With so many, the records that the client adds
+   * later hardly change the usage.
+   */
   private static final int EVICTABLE_RECORDS = 1_200;
 
   /**
-   * The usage of a half-full cluster. 15% with a stop-writes limit of 21% is equivalent to 50% with
-   * a limit of 70%. The limit is low so that a run can raise it.
+   * The storage usage of a cluster that behaves as if it were half full. Such a cluster has the low
+   * stop-writes limit {@link #LOW_LIMIT_PERCENT}, so that a run can make room by raising the limit.
+   * The usage is reduced in the same proportion as the limit.
    */
   private static final int HALF_FULL_PERCENT = 15;
 
@@ -109,7 +116,10 @@ final class RandomCluster {
     }
   }
 
-  /** Creates the cluster without faults and starts the client. Some runs come close to evicting. */
+  /**
+   * Creates the cluster without faults and starts the client. Some runs fill the cluster to a
+   * little below the threshold for record eviction.
+   */
   void create(HistoryLoad load) {
     create(load, /* evictionProbability= */ 0.2);
   }
@@ -182,6 +192,10 @@ final class RandomCluster {
     }
   }
 
+  /**
+   * Brings the average storage usage to {@code percent} by changing the size of the existing
+   * records.
+   */
   private void fillTo(int percent, long records) {
     Mesh mesh = env.aerospike().mesh();
     for (Server server : mesh.running()) {

@@ -31,6 +31,8 @@ final class RandomSpecChanges {
   private final SimulationEngine engine;
   private final RandomStream random;
   private String image = "aerospike:ce-8.1.2.0";
+
+  /** Counts the changes, so that each change can use a new value. */
   private int turns;
 
   private enum Change {
@@ -125,7 +127,11 @@ final class RandomSpecChanges {
     env.user().applySpec();
   }
 
-  /** The larger data file does not fit on the old volume. */
+  /**
+   * Sets the PVCs and the data files to three times their default size, and delays the resize of
+   * the volumes. The larger file does not fit on the old volume, so the operator must wait for the
+   * resize.
+   */
   private void expandStorage(Duration resizeTime) {
     env.kubernetes().delayVolumesBy(resizeTime);
     engine.after(resizeTime, () -> env.kubernetes().delayVolumesBy(Duration.ZERO));
@@ -155,7 +161,10 @@ final class RandomSpecChanges {
     applyUnlessDeleted();
   }
 
-  /** A short run can end before a delayed revert, which must not create the cluster again. */
+  /**
+   * Applies the spec unless the cluster is deleted or terminating. A short run can delete the
+   * cluster before a scheduled revert is due, and that revert must not create the cluster again.
+   */
   private void applyUnlessDeleted() {
     if (env.user().cluster().filter(cluster -> !cluster.terminating()).isPresent()) {
       env.user().applySpec();

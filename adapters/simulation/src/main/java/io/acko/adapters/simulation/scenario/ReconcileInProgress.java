@@ -6,8 +6,8 @@ import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.spec.ClusterKey;
 
 /**
- * Tracks whether a reconcile is running. A running reconcile cannot account for faults injected
- * meanwhile.
+ * Tracks whether a reconcile is running, so that a fault can be postponed until it ends. A running
+ * reconcile acts on what it observed earlier, and cannot react to a new fault.
  */
 final class ReconcileInProgress implements OperatorListener {
   private final SimulatedOperator operator;
@@ -18,6 +18,7 @@ final class ReconcileInProgress implements OperatorListener {
     operator.addListener(this);
   }
 
+  /** Returns whether a reconcile runs, or a paused former leader may still send a write. */
   boolean isActive() {
     return deciding || operator.hasDelayedWrites();
   }

@@ -32,7 +32,10 @@ final class RevertWorkload {
   private int size;
   private int racks;
   private boolean pvcs;
+
+  /** Counts the edits, so that each edit can use a new value. */
   private int turns;
+
   private int awaitedReverts;
 
   private enum Edit {
@@ -161,8 +164,9 @@ final class RevertWorkload {
   }
 
   /**
-   * Deletes a pod, but only if every node runs, nothing migrates and no disruption is pending. No
-   * record is therefore lost.
+   * Deletes a random pod and then passes it to {@code also}. So that no record is lost, this
+   * happens only if every Aerospike node runs, nothing migrates, and no disruption or hibernation
+   * is pending.
    */
   private void loseOnePod(ScheduledAction scheduled, Consumer<StoredObject> also) {
     boolean quiet =

@@ -34,19 +34,30 @@ final class RoutineWorkload {
   private static final long MAX_FILE_BYTES = 2L << 40;
 
   /**
-   * The most remedies that one change may need: one each for the edit itself, an eviction cutoff, a
-   * pod's absence and returned records.
+   * How often the user follows advice for one change before the run fails. A change may need one
+   * remedy for each of these causes:
+   *
+   * <ul>
+   *   <li>the edit itself;
+   *   <li>the cutoff time that an earlier record eviction has left;
+   *   <li>the absence of a pod;
+   *   <li>removed records that return.
+   * </ul>
    */
   private static final int MAX_ADVICE = 4;
 
   private static final Duration TIMEOUT = Duration.ofHours(24);
   private static final Duration PAUSE = Duration.ofSeconds(40);
 
-  /** The default {@code nsup-period}, and the up to 75 s between reconciles of an idle cluster. */
+  /**
+   * Time for the status to show the current usage. Covers the default {@code nsup-period} of the
+   * server, plus up to 75 s until the next reconcile of an idle cluster.
+   */
   private static final Duration RECOUNT = Duration.ofSeconds(200);
 
   /**
-   * The duration of a long canary review. Another kind of wait would be overdue after this time.
+   * How long a slow user takes to approve a canary pod. The time is long on purpose: any other kind
+   * of wait would be overdue by then, but this wait must raise no alarm.
    */
   private static final Duration CANARY_REVIEW = Duration.ofMinutes(35);
 
@@ -121,6 +132,10 @@ final class RoutineWorkload {
     }
   }
 
+  /**
+   * Returns how the change edits the sizing. {@code percent} is a random number from which the new
+   * value is derived.
+   */
   private UnaryOperator<Sizing> edit(Change change, int percent) {
     return switch (change) {
       case UPGRADE, CANARY, DRAIN, NONE -> UnaryOperator.identity();
@@ -137,9 +152,10 @@ final class RoutineWorkload {
   }
 
   /**
-   * Returns a new storage size. A {@code percent} of 20 gives 120% of the current size for files,
-   * which can only grow, and 70% for memory. The size is rounded up, so that each of the 8 memory
-   * stripes has whole blocks.
+   * Returns a new storage size. Files can only grow, so they grow by {@code percent}. Memory can
+   * also shrink, so it gets {@code 50 + percent} percent of its current size.
+   *
+   * <p>The result is rounded up, so that each of the 8 memory stripes has whole blocks.
    */
   private long resizedBytes(int percent) {
     long step = 64L << 20;
@@ -160,7 +176,10 @@ final class RoutineWorkload {
   }
 
   /**
-   * Makes a change. If the status suggests several remedies, {@code preference} selects the remedy.
+   * Makes a change, and follows the advice in the status for as long as the change waits for room.
+   * Without usable advice, the user reverts the change.
+   *
+   * @param preference selects the remedy if the status suggests several
    */
   private void make(Change change, UnaryOperator<Sizing> edit, int preference) {
     Sizing before = sizing;
@@ -198,6 +217,8 @@ final class RoutineWorkload {
       advice
           .infoCommand()
           .ifPresent(command -> env.aerospike().info(env.user().pods().getFirst().key(), command));
+      // Some advice is to revert the edit first. The user then applies the remedy to the former
+      // sizing, and repeats the edit when the remedy has been rolled out.
       postponed |= advice.needsRevertFirst();
       wait = attempt(change, advice.applyTo(advice.needsRevertFirst() ? before : sizing));
       if (postponed && wait.isEmpty()) {
@@ -221,7 +242,10 @@ final class RoutineWorkload {
     return awaitCompletion();
   }
 
-  /** Tries again for a while, as {@code kubectl drain} does. */
+  /**
+   * Evicts a random pod. If the eviction is refused, waits and tries once more. Returns the message
+   * that explains a refusal or a wait for room; empty if there is neither.
+   */
   private Optional<String> drain() {
     List<StoredObject> pods = env.user().pods();
     ObjectKey pod = pods.get(random.nextInt(pods.size())).key();
@@ -241,6 +265,10 @@ final class RoutineWorkload {
         instanceof WriteResponse.Accepted;
   }
 
+  /**
+   * Runs until the change ends, and approves a canary pod if needed. If the change waits for room
+   * instead, returns the message from the status.
+   */
   private Optional<String> awaitCompletion() {
     env.engine().run(PAUSE);
     env.engine()

@@ -21,7 +21,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Counts the situations that a run exercised, so that tests can detect vacuous runs. */
+/**
+ * Counts how often situations such as an operator crash occurred in a run. Tests use the counts to
+ * detect runs that pass only because nothing happened.
+ */
 final class RunCoverage
     implements StoreChange.Listener, FaultInjectingApi.Observer, OperatorListener, MeshListener {
   private static final String RESET = "CircuitBreakerReset";

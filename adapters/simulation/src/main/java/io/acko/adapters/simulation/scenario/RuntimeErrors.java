@@ -18,11 +18,15 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Injects errors that pass validation and last until the user corrects them, with or without a
- * preflight.
+ * Injects errors that validation cannot detect, such as an image that cannot be pulled. Each error
+ * lasts for a random time. Some runs disable the preflight, in which the operator first tries a
+ * change on a separate pod.
  */
 final class RuntimeErrors {
+  /** The fraction of runs that have such errors. */
   private static final double SHARE = 0.25;
+
+  /** An address that the simulated hosts do not have, so a server cannot listen on it. */
   private static final String FOREIGN_ADDRESS = "10.255.255.1";
 
   private final SimulationEnvironment env;
@@ -84,8 +88,8 @@ final class RuntimeErrors {
       }
       case UNPULLABLE_IMAGE -> editFor(span, spec::registry, StoredObject.EMPTY_REGISTRY);
       case UNPULLABLE_SIDECAR -> {
-        // With OrderedReady, a lost pod is not recreated while a pod with a lower ordinal is
-        // unready, so the user would have to help.
+        // Skip this error with OrderedReady. There, a lost pod is not recreated while a pod with a
+        // lower ordinal is unready, so the cluster could not recover without the user.
         if (!spec.isOrdered()) {
           editFor(span, spec::sidecar, StoredObject.EMPTY_REGISTRY + "x:1");
         }
@@ -107,8 +111,8 @@ final class RuntimeErrors {
   }
 
   /**
-   * Fails the writes of one random object. If the object is a Service, also deletes it, because
-   * otherwise few changes would write it.
+   * Makes the API server reject the writes of one random object. Few spec changes write a Service,
+   * so a chosen Service is also deleted. The operator then has to try to create it again.
    */
   private void failOneObject(ScheduledAction scheduled, Duration span) {
     List<ObjectKey> objects =

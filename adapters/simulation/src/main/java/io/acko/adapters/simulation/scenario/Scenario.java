@@ -75,7 +75,10 @@ public record Scenario(
     return new Scenario(seed, Profile.BASIC, Optional.of(CrashPlan.NEVER));
   }
 
-  /** Returns a fault-free scenario with one change, for crash-point tests. */
+  /**
+   * Returns a fault-free scenario with one change. Tests add an operator crash to it with {@link
+   * #withCrash}.
+   */
   public static Scenario change(long seed, Profile one) {
     return new Scenario(seed, one, Optional.of(CrashPlan.NEVER))
         .withSlowMigrationsIf(one == Profile.ROLL || one == Profile.SHRINK);
@@ -163,7 +166,8 @@ public record Scenario(
               true;
           default -> false;
         };
-    // Crash-point tests use a setup hook to inject their faults into a single change.
+    // A setup hook counts as a fault, except in ROUTINE, because tests use the hook to inject
+    // faults into a scenario with a single change.
     boolean mayBeHooked = profile != Profile.ROUTINE && !setupHook.equals(SetupHook.NONE);
     return !injectsFaults
         && !mayBeHooked
@@ -179,7 +183,7 @@ public record Scenario(
     SWARM,
     /** A one-minute version of {@link #SWARM}. */
     SHORT,
-    /** {@link #SWARM} in which one of three seeds has slow migrations. */
+    /** Like {@link #SWARM}, but migrations are slow if the seed is divisible by three. */
     CHAOS,
     /** Random valid and invalid spec changes that bypass the webhook. */
     SPEC_FUZZ,
@@ -192,9 +196,15 @@ public record Scenario(
     /** A policy, quota or webhook may block a valid change, and is later removed. */
     POLICIES,
 
-    /** Refill restarts on PVCs under faults, with client writes, deletes and truncations. */
+    /**
+     * Pods on PVCs restart with emptied storage (a refill) while faults occur. The client writes,
+     * deletes and truncates records.
+     */
     DELETES,
-    /** Scheduled backups and restores through disasters. */
+    /**
+     * Scheduled backups and restores, while servers crash, records are lost or the backup store
+     * fails.
+     */
     BACKUPS,
     /** Ordinary changes without faults, on a cluster that is as full and slow as in production. */
     ROUTINE,

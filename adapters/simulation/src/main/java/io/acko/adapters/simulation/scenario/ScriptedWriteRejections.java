@@ -5,13 +5,15 @@ import io.acko.adapters.simulation.kubernetes.FaultInjectingApi;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import java.util.Optional;
 
-/** Fails a fixed number of writes of one kind. */
+/** Makes a fixed number of API writes fail, for one Kubernetes kind such as StatefulSet. */
 public final class ScriptedWriteRejections implements FaultInjectingApi.FaultSource {
   private String kind = "";
   private ApiFault fault = ApiFault.serverError();
   private int left;
 
-  /** Fails the next {@code times} writes of a kind. */
+  /**
+   * Makes the next {@code times} writes to objects of this kind fail. Replaces any earlier call.
+   */
   public void reject(String kindOfObject, ApiFault how, int times) {
     kind = kindOfObject;
     fault = how;

@@ -45,6 +45,7 @@ public final class SimulatedUser {
     store.listen(approvals);
   }
 
+  /** Returns the spec that the user is editing. Edits take effect with {@link #applySpec}. */
   public SpecBuilder spec() {
     return specBuilder;
   }
@@ -77,8 +78,8 @@ public final class SimulatedUser {
   }
 
   /**
-   * Sets whether the user consents to a data loss whenever the operator requests consent. This
-   * applies only after a spec has had a single replica.
+   * Sets whether the user consents to a data loss whenever the operator requests consent. The user
+   * begins to consent only after applying a spec that keeps a single copy of the records.
    */
   void acceptLossOfOnlyReplica(boolean accepts) {
     acceptsLossOfOnlyReplica = accepts;
@@ -221,7 +222,7 @@ public final class SimulatedUser {
     }
   }
 
-  /** Returns whether the status records an open disruption. */
+  /** Returns whether the status records an unfinished disruption, such as the restart of a pod. */
   boolean seesDisruption() {
     return cluster()
         .flatMap(found -> found.clusterStatus().operatorState().journal().current())

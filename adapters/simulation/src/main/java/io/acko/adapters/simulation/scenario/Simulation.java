@@ -21,12 +21,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs one scenario in four phases: workload with faults, convergence, idle period and deletion.
+ * Runs one scenario while the oracles check their invariants. A run has four phases:
+ *
+ * <ol>
+ *   <li>The workload changes the cluster, and may inject faults.
+ *   <li>The faults stop, and the cluster must reach its desired state before a deadline.
+ *   <li>The cluster is idle, and the operator must write nothing.
+ *   <li>The user deletes the cluster, and its objects must be cleaned up.
+ * </ol>
+ *
+ * <p>{@link Profile#BACKUPS} runs only its workload.
  */
 public final class Simulation implements OperatorListener {
   private static final int TRACE_KEPT = 300;
 
-  /** The maximum backoff of a failed status write. */
+  /**
+   * How long the run waits for an up-to-date status. Covers the maximum backoff of a failed status
+   * write.
+   */
   private static final Duration SETTLING = Duration.ofMinutes(6);
 
   private static final Duration IDLE_TIME = Duration.ofMinutes(10);
@@ -42,7 +54,10 @@ public final class Simulation implements OperatorListener {
   private final OracleSet oracles;
   private final RunCoverage coverage = new RunCoverage();
   private long reconciles;
+
+  /** Whether the status write was throttled or had a long backoff when the last reconcile ended. */
   private boolean backingOff;
+
   private boolean statusWriteFailed;
   private List<String> endState = List.of();
 
@@ -146,6 +161,10 @@ public final class Simulation implements OperatorListener {
     return outcome();
   }
 
+  /**
+   * In a run without faults, adds the oracle that reports needless warnings. Two such profiles
+   * apply an invalid spec on purpose, so a permanent error is expected there.
+   */
   private void checkAlarms() {
     if (!scenario.isFaultFree()) {
       return;
@@ -194,6 +213,7 @@ public final class Simulation implements OperatorListener {
     }
   }
 
+  /** Returns whether the run has a shorter idle period and skips {@link ChangeAndRevert}. */
   private boolean isBrief() {
     return scenario.profile() == Profile.SHORT
         || scenario.profile() == Profile.REVERTS
@@ -235,8 +255,8 @@ public final class Simulation implements OperatorListener {
 
   /** Stops all faults and applies a valid spec. */
   private void stopFaults() {
-    // A full namespace would block changes, and its usage would change the status of an idle
-    // cluster.
+    // Reset the record size, which a workload may have raised to fill the cluster. A full namespace
+    // would block changes, and its usage would change the status of an idle cluster.
     if (scenario.profile() != Profile.ROUTINE) {
       env.aerospike().mesh().setRecordBytes(StorageUsage.RECORD_BYTES);
     }
@@ -253,6 +273,7 @@ public final class Simulation implements OperatorListener {
     return env.user().cluster().filter(cluster -> cluster.terminating()).isPresent();
   }
 
+  /** Lets the write with the number {@link Scenario#lostResponse} take effect, but time out. */
   private Optional<ApiFault> loseResponse(FaultInjectingApi.Verb verb, ObjectKey key) {
     return env.kubernetes().api().calls() == scenario.lostResponse()
         ? Optional.of(ApiFault.timeout().butApplied())

@@ -33,6 +33,12 @@ public final class SimulationEnvironment {
     this(seed, traceKept, CLUSTER, servers);
   }
 
+  /**
+   * Creates the environment.
+   *
+   * @param traceKept how many entries of the trace are retained
+   * @param servers the timing of the simulated Aerospike nodes
+   */
   public SimulationEnvironment(Seed seed, int traceKept, ClusterKey cluster, MeshSettings servers) {
     engine = new SimulationEngine(seed, traceKept);
     scheduler = new FaultScheduler(engine);

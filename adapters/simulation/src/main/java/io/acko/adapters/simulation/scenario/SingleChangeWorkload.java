@@ -10,6 +10,8 @@ import java.util.Set;
 /** Applies one change to a cluster under client writes. */
 final class SingleChangeWorkload {
   private static final Duration TIMEOUT = Duration.ofMinutes(20);
+
+  /** How long the simulation always runs between two steps of the workload. */
   private static final Duration AT_LEAST = Duration.ofMinutes(2);
 
   /** The changes that are reverted afterwards. */
@@ -37,6 +39,7 @@ final class SingleChangeWorkload {
     env.engine().runUntil(() -> isCompleted(env), TIMEOUT);
   }
 
+  /** Prepares the initial spec that the change needs, such as two racks for a rack removal. */
   private static void begin(SpecBuilder specBuilder, Profile change) {
     if (change == Profile.RACK_REMOVAL) {
       specBuilder.racks(2);
