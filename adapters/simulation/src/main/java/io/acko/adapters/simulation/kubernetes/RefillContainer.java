@@ -9,7 +9,8 @@ import java.util.Optional;
  * the server starts empty and receives its records from the other Aerospike nodes.
  *
  * @param command the operator's command; empty if there is none
- * @param places its arguments, each {@code NAMESPACE=PATH}
+ * @param places the data files and devices that the script receives as arguments, each as {@code
+ *     NAMESPACE=PATH}
  */
 public record RefillContainer(String command, List<String> places) {
   public RefillContainer {
@@ -25,10 +26,15 @@ public record RefillContainer(String command, List<String> places) {
             one ->
                 new RefillContainer(
                     pod.annotation(ObjectNames.REFILL_COMMAND).orElse(""),
+                    // Skips "bash", "-c", the script and its name.
                     one.list("command").texts().stream().skip(4).toList()));
   }
 
-  /** Returns the files and devices that an authorization names. */
+  /**
+   * Returns the files and devices that the command allows the container to empty. The command must
+   * have the form {@code refill CLUSTER_KEY IGNORE_MIGRATIONS NAMESPACES PEER...}, with commas
+   * between the Aerospike namespaces.
+   */
   public List<String> authorizedPaths() {
     List<String> namespaces = List.of(words().get(3).split(",", -1));
     return places.stream()

@@ -9,12 +9,26 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** Simulates one run of the script of the {@link RefillContainer}. */
+/**
+ * Simulates one run of the script of the {@link RefillContainer}. The script waits until the
+ * operator authorizes the refill and the other Aerospike nodes confirm a stable cluster. Only then
+ * does it empty the storage.
+ */
 final class RefillRun {
   private static final Duration PEER_TIMEOUT = Duration.ofSeconds(30);
 
   private final BiFunction<String, String, Optional<String>> info;
+
+  /**
+   * When all peers last reported the cluster key of the authorization, or else the start of the
+   * run. {@link StartupFiles#REFILL_TIMEOUT} counts from this time.
+   */
   private Instant validAt;
+
+  /**
+   * When all peers last responded, or the script last had no command. {@link #PEER_TIMEOUT} counts
+   * from this time.
+   */
   private Instant reachedAt;
 
   /**
@@ -28,12 +42,19 @@ final class RefillRun {
     this.reachedAt = now;
   }
 
-  /** Runs the loop of the script once, and returns its report if it ends. */
+  /**
+   * Runs one iteration of the script's loop.
+   *
+   * @param due whether the pod's ConfigMap announces a refill, so that the script waits for a
+   *     command
+   * @return the termination message if the script exits; empty if it continues to wait
+   */
   Optional<String> poll(RefillContainer container, boolean due, Instant now) {
     if (container.command().isEmpty()) {
       reachedAt = now;
       return due ? timeout(now) : Optional.of("no refill was due when the pod started");
     }
+    // An authorization is: refill CLUSTER_KEY IGNORE_MIGRATIONS NAMESPACES PEER...
     List<String> words = container.words();
     if (!words.getFirst().equals(ObservedRefill.REFILL) || words.size() < 5) {
       return Optional.of("the operator did not authorize a refill");

@@ -30,7 +30,10 @@ public record Restriction(Type type, String kind, int quota) {
 
   /** The types, in the order in which the API server runs their admission plugins. */
   public enum Type {
-    /** A LimitRange gives containers a CPU limit of 200m, which a request may exceed. */
+    /**
+     * A LimitRange gives containers a CPU limit of 200m, which makes a pod invalid if its CPU
+     * request is higher.
+     */
     LIMIT_RANGE_DEFAULT(List.of(Kinds.POD)),
     /** A LimitRange requires pods to have a CPU limit of at most 200m. */
     LIMIT_RANGE_MAXIMUM(List.of(Kinds.POD)),
@@ -39,7 +42,10 @@ public record Restriction(Type type, String kind, int quota) {
     POD_SECURITY(List.of(Kinds.POD)),
     /** No StorageClass allows volume expansion. */
     STORAGE_CLASS_FIXED(List.of(Kinds.PVC)),
-    /** A policy adds a pull secret even in updates, so an older pod can no longer be patched. */
+    /**
+     * A policy adds an image pull secret to pods, even in updates. That field is immutable, so a
+     * pod that was created before the policy can no longer be patched.
+     */
     POD_UPDATES_MUTATED(List.of(Kinds.POD)),
     /** A webhook adds a container that mounts a volume which the pod does not have. */
     FAULTY_INJECTOR(List.of(Kinds.POD)),

@@ -16,7 +16,10 @@ import java.util.function.Predicate;
 
 /** A simulated Kubernetes cluster: API server, watches, controllers, scheduler and kubelet. */
 public final class SimulatedKubernetes {
-  /** The zones of the Kubernetes nodes. A pod that requires any other zone may run anywhere. */
+  /**
+   * The zones of the Kubernetes nodes. The simulated scheduler ignores a node affinity for any
+   * other zone.
+   */
   public static final List<String> ZONES = List.of("east", "north", "west");
 
   /** A StorageClass that does not exist, so that its PVCs stay Pending. */

@@ -14,8 +14,13 @@ final class StatefulSetSync {
   private final StoredObject set;
   private final ControllerRevisions revisions;
   private final PodFactory maker;
+
+  /** The StatefulSet's {@code currentRevision}. */
   private final String current;
+
+  /** The StatefulSet's {@code updateRevision}, which has the latest pod template. */
   private final String update;
+
   private final boolean inOrder;
   private final int desired;
 
@@ -59,6 +64,7 @@ final class StatefulSetSync {
     return true;
   }
 
+  /** Deletes surplus pods. Returns false if the sync must stop here. */
   private boolean scaleDown() {
     for (StoredObject pod : surplusPods()) {
       if (!pod.terminating()) {

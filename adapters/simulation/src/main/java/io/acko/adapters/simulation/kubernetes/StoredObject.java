@@ -80,6 +80,7 @@ public final class StoredObject {
         key, uid, createdAt, version, generation, deletedAt, written, known, status);
   }
 
+  /** Returns the object with new content. Here and below, {@code at} is the new resourceVersion. */
   StoredObject rewritten(JsonObject next, long at) {
     boolean specChanged = !next.without("metadata").equals(written.without("metadata"));
     return new StoredObject(
@@ -103,6 +104,7 @@ public final class StoredObject {
         key, uid, createdAt, at, counted(), Optional.of(when), written, owners, status);
   }
 
+  /** Returns the next generation, or 0 for kinds without a generation. */
   private long counted() {
     return generation == 0 ? 0 : generation + 1;
   }
@@ -200,7 +202,7 @@ public final class StoredObject {
   /**
    * Converts this version of the object once, as an informer cache does.
    *
-   * @param converter a constant, because it is the cache key
+   * @param converter must be the same instance in every call, because the result is cached under it
    */
   @SuppressWarnings("unchecked") // Each entry was produced by its key.
   public <T> T as(Function<StoredObject, T> converter) {

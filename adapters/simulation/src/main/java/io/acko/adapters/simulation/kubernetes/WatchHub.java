@@ -97,9 +97,16 @@ public final class WatchHub {
     private final String kind;
     private final Watcher watcher;
     private final Map<ObjectKey, StoreChange> latest = new TreeMap<>();
+
+    /** The time of the latest scheduled delivery. No later event is delivered before it. */
     private Instant last = Instant.MIN;
+
     private boolean open = true;
+
+    /** The resourceVersion that was last delivered, from which a dropped watch resumes. */
     private long seen;
+
+    /** Rises at each drop, so that the pending events of the old connection are discarded. */
     private int connection;
 
     Subscription(String kind, Watcher watcher) {

@@ -82,8 +82,8 @@ final class CachedClusterObserver implements ClusterObserver {
   }
 
   /**
-   * Reads without a watch, because the random delays of a watch would change the trace of every
-   * seed.
+   * Reads backups, restores and schedules directly from the store. Another watch would draw random
+   * delays, and so change the run that every existing random seed produces.
    */
   private List<BackupResource> backups() {
     return Stream.of(BackupKind.values())

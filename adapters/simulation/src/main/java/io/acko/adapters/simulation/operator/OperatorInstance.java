@@ -41,6 +41,10 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   private Instant pausedUntil = Instant.MIN;
   private boolean alive = true;
   private boolean replaced;
+
+  /**
+   * Counts the calls of {@link #wakeAt}, so that only the timer of the latest call takes effect.
+   */
   private long wakes;
 
   OperatorInstance(SimulatedOperator operator, ReconcilePlanner reconciliation) {
@@ -72,14 +76,20 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
     }
   }
 
-  /** Runs the reconcile one request at a time. */
+  /**
+   * Runs the reconcile one request at a time. Uses a {@link SuspendedReconcile} for that, and
+   * ignores {@code reconcileRun}.
+   */
   @Override
   public void start(ClusterKey key, Runnable reconcileRun) {
     operator.listeners().forEach(watch -> watch.onReconcileStart(key));
     proceed(key, new SuspendedReconcile(key, planner, loop.memoryOf(key), time.now()));
   }
 
-  /** A poll only reads, so it needs no fault points of its own. */
+  /**
+   * Runs a poll of the Aerospike nodes as a single event. A poll only reads, so no faults need to
+   * be injected between its requests.
+   */
   @Override
   public void poll(ClusterKey key, Runnable poll) {
     after(Duration.ZERO, poll);

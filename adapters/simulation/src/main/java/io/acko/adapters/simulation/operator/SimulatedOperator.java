@@ -141,7 +141,10 @@ public final class SimulatedOperator {
     return new OperatorProcess(engine, kubernetes, aerospike, leadership(), onChange);
   }
 
-  /** Returns the lease, unless an injected bug ignores it. */
+  /**
+   * Returns whether the operator considers itself the leader. With an injected bug that ignores the
+   * lease, it always does.
+   */
   LeaderStatus leadership() {
     return () -> lease.isLeader() || !injectedBug.respectsLease();
   }
@@ -152,8 +155,11 @@ public final class SimulatedOperator {
   }
 
   /**
-   * Pauses the process until a new leader takes over. On resuming, it sends its pending writes and
-   * exits.
+   * Pauses the process for so long that a new leader takes over. When the old process resumes, it
+   * sends its pending writes and exits.
+   *
+   * @param lease the time until the new leader starts
+   * @param pause the time until the old process resumes
    */
   public void replaceLeaderAfter(Duration lease, Duration pause) {
     instance.ifPresent(

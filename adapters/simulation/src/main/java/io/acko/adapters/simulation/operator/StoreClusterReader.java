@@ -74,7 +74,7 @@ final class StoreClusterReader implements ClusterReader {
     return new Reading.Known<>(nodes);
   }
 
-  /** The simulated nodes have no zones. */
+  /** Reports no zone to the CLI, although the simulated Kubernetes nodes have zones. */
   @Override
   public Optional<String> zone(String node) {
     return Optional.empty();

@@ -130,7 +130,11 @@ final class StoreResourceWriter implements ResourceWriter {
         () -> api.store().apply(StoreWriter.OPERATOR, key, body, expected));
   }
 
-  /** AlreadyExists is a retryable conflict for our own object, and a failure for a foreign one. */
+  /**
+   * Converts the response to an apply. AlreadyExists is a retryable conflict if the existing object
+   * belongs to this cluster, is terminating, or belongs to a deleted cluster of the same name. For
+   * any other existing object, it is a failure.
+   */
   private StepOutcome checkOwner(ClusterResource owner, Manifest manifest, WriteResponse response) {
     ObjectRef ref = manifest.ref();
     ObjectKey key = ObjectKey.of(owner.key().namespace(), ref);

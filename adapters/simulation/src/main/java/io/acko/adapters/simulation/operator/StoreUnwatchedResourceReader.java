@@ -32,8 +32,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Reads unwatched resources from the store. All CRDs and PriorityClasses exist, only lost volumes
- * are node-local, and there are no ResourceQuota objects.
+ * Reads the resources that the operator does not watch from the simulated API server. The
+ * simulation assumes that all CRDs and PriorityClasses exist, and has no ResourceQuota objects. A
+ * volume is node-local only if {@link SimulatedKubernetes#loseVolumesOf} has simulated the loss of
+ * its machine.
  */
 public final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
   private final SimulatedKubernetes kubernetes;

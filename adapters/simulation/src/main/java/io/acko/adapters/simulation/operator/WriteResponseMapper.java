@@ -18,7 +18,10 @@ import io.acko.domain.plan.StepOutcome.Unchanged;
 final class WriteResponseMapper {
   private WriteResponseMapper() {}
 
-  /** Converts the response to a request that sent no fields which could be invalid. */
+  /**
+   * Converts the response to a request whose body is not needed to classify an error, such as a
+   * delete.
+   */
   static StepOutcome of(ApiRequest.Verb verb, ObjectKey key, WriteResponse response) {
     return of(ApiRequest.of(verb, key.kind()), response);
   }

@@ -76,9 +76,15 @@ public final class ApiBudgetOracle implements Oracle {
   private final WatchHub watches;
   private final OracleViolations violations;
   private final Deque<Instant> writes = new ArrayDeque<>();
+
+  /** The times of the crashes, user edits and pod removals that raise the limit on writes. */
   private final Deque<Instant> triggers = new ArrayDeque<>();
+
   private final Map<ClusterKey, Deque<Instant>> reconciles = new TreeMap<>();
+
+  /** The Retry-After deadlines that the current reconcile has received. They apply once it ends. */
   private final List<Deadline> pendingDeadlines = new ArrayList<>();
+
   private final List<Deadline> deadlines = new ArrayList<>();
   private final List<Sent> sent = new ArrayList<>();
   private Instant changed = Instant.MIN;

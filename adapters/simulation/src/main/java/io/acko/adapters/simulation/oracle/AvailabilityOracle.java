@@ -42,7 +42,10 @@ public final class AvailabilityOracle implements Oracle {
   private final ObjectStore store;
   private final SimulatedAerospike aerospike;
   private final OracleViolations violations;
+
+  /** The true state of the Aerospike nodes at the last info query of the current reconcile. */
   private final Map<ClusterKey, Map<String, Node>> asked = new TreeMap<>();
+
   private final DelayedWriteDetector late;
   private final ExemptionOracle exemptions;
   private final HibernationTracker hibernation = new HibernationTracker();
@@ -143,6 +146,10 @@ public final class AvailabilityOracle implements Oracle {
     }
   }
 
+  /**
+   * Returns the nodes that must be available: all except the {@link #excluded} pods. The disrupted
+   * pod is never left out.
+   */
   private Map<String, Node> expected(Map<String, Node> nodes, String disrupted) {
     Map<String, Node> expected = new TreeMap<>(nodes);
     for (StoredObject set : store.list(Kinds.STATEFUL_SET)) {
@@ -155,6 +162,10 @@ public final class AvailabilityOracle implements Oracle {
     return expected;
   }
 
+  /**
+   * Returns the pods of a StatefulSet that may be unavailable. The operator saw them without a
+   * server, and they are no longer in the spec or are covered by {@code maxIgnorablePods}.
+   */
   private static List<String> excluded(ObservedCluster cluster, StoredObject set) {
     ClusterSpec spec = cluster.resource().spec();
     int desired =

@@ -41,7 +41,10 @@ public final class BackupOracle implements Oracle {
   private final InstantSource clock;
   private final OracleViolations violations;
 
-  /** The keys of every backup that the cluster's Jobs have completed, also of the deleted ones. */
+  /**
+   * The record keys in each backup that the cluster's Jobs have completed, by backup ID. Includes
+   * deleted backups.
+   */
   private final NavigableMap<String, Set<String>> backups = new TreeMap<>();
 
   private final SortedSet<String> stored = new TreeSet<>();
@@ -58,7 +61,10 @@ public final class BackupOracle implements Oracle {
 
   private final Map<String, PodStart> podStarts = new TreeMap<>();
   private final Set<String> copies = new TreeSet<>();
+
+  /** The ID of the newest backup that a person has confirmed, or "". IDs sort by time. */
   private String confirmed = "";
+
   private Instant restoredAt = Instant.MIN;
 
   /** The store when a Job's pod started. The Job need not know of anything that happened later. */
@@ -80,7 +86,10 @@ public final class BackupOracle implements Oracle {
     return List.copyOf(stored);
   }
 
-  /** Returns whether retention is responsible for a directory, and not a person. */
+  /**
+   * Returns whether retention is responsible for deleting this backup. A {@linkplain
+   * #damaged(String) damaged} or {@linkplain #planted(String) planted} backup is left to a person.
+   */
   public boolean isLeftToRetention(String id) {
     return !damaged.contains(id) && !planted.contains(id);
   }

@@ -32,7 +32,10 @@ public final class BackupRetryOracle implements Oracle {
   /** The maximum backoff, and time for the faults of the API server. */
   public static final Duration LONGEST_WAIT = Duration.ofMinutes(7);
 
+  /** The age after which a restore with an open breaker may stop its trials. */
   private static final Duration RESTORE_TRIALS = Duration.ofMinutes(55);
+
+  /** The number of consecutive failures that opens the circuit breaker. */
   private static final int THRESHOLD = 10;
 
   /** The failures that only a change of the spec, or a decision of the user, can end. */
@@ -100,6 +103,7 @@ public final class BackupRetryOracle implements Oracle {
     }
   }
 
+  /** Returns whether the operator may stop retrying this backup or restore. */
   private boolean mayStop(StoredObject transfer) {
     if (FINAL.contains(reason(transfer))) {
       return true;
@@ -112,6 +116,10 @@ public final class BackupRetryOracle implements Oracle {
     return schedule(transfer).isPresent() ? hasSuccessor(transfer) : exhausted;
   }
 
+  /**
+   * Returns whether another resource of this kind was created at the same time or later. Both must
+   * belong to the same schedule, or both to none.
+   */
   private boolean hasSuccessor(StoredObject transfer) {
     return objects.list(transfer.key().kind()).stream()
         .filter(

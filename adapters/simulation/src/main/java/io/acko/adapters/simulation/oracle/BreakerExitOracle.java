@@ -71,7 +71,7 @@ public final class BreakerExitOracle implements Oracle {
       violations.report(this, "the breaker stays open until " + until + " after an upgrade");
     }
     ClusterResource pending = withoutHandled(resource, decision);
-    // The jitter after an upgrade also applies to a trial that is due.
+    // After an operator upgrade, the retry has a random delay, even if a trial is already due.
     boolean delayed = views.isOfAFormerBuild(resource) && pending.retryToken().isEmpty();
     if (!ReconcileObservations.isOpen(resource)
         || delayed

@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 
-/** The delays that the documentation promises, stated apart from the operator's own settings. */
+/**
+ * The circuit breaker delays that the documentation promises. The defaults are repeated here, so
+ * that the oracles do not depend on the operator's own constants.
+ */
 public final class BreakerLimits {
   private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
   private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);

@@ -28,8 +28,9 @@ import java.util.stream.Stream;
  * second observation. Aerospike can return stale data for 2.9 seconds, so the two observations must
  * be at least that far apart.
  *
- * <p>An earlier observation may count as the first if all nodes have reported the recorded cluster
- * key ever since. The check is skipped if the operator's clock changed between the observations.
+ * <p>Normally, the first observation is the one that led to the entry in the status. An earlier
+ * observation also counts if all nodes have reported the entry's cluster key ever since. The check
+ * is skipped if the operator's clock changed between the observations.
  */
 public final class ConfirmationOracle implements Oracle {
   /** How long Aerospike can return stale data, measured on 8.1.2. */
@@ -39,8 +40,13 @@ public final class ConfirmationOracle implements Oracle {
   private final ObjectStore store;
   private final OperatorClock clock;
   private final OracleViolations violations;
+
+  /** The number of clock changes at the observation on which the recorded disruption is based. */
   private int settings;
+
+  /** For each pod UID that the status lists for a disruption, the time of the first observation. */
   private final Map<String, Instant> recorded = new TreeMap<>();
+
   private Instant observedAt;
 
   /** The cluster key of the recorded disruption. */

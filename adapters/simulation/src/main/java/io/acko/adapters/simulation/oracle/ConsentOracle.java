@@ -113,6 +113,7 @@ public final class ConsentOracle implements Oracle, MeshListener {
     bytes.forEach((namespace, sum) -> mostBytes.merge(namespace, sum, Math::max));
   }
 
+  /** Returns the number of live records, plus the evicted records that are still on disk. */
   private static long loadable(NodeNamespace data) {
     return data.objects().all() + data.bulk().dead();
   }
@@ -168,8 +169,9 @@ public final class ConsentOracle implements Oracle, MeshListener {
 
   /**
    * Returns whether the condition refuses drains because the spec has a replication factor of 1.
-   * That factor can take effect at any time, so drains must be refused in advance. A restart needs
-   * no consent for this reason, because the operator restarts the pods before it sets the factor.
+   * That factor can take effect at any time, so drains must be refused in advance. The factor does
+   * not justify a request for consent to a restart, because the operator restarts the pods before
+   * it sets the factor.
    */
   private static boolean refusesDrainsForOneReplica(
       StoredObject cluster, Condition condition, String namespace) {
@@ -341,12 +343,17 @@ public final class ConsentOracle implements Oracle, MeshListener {
     return threshold > 0 && 100 * share + MARGIN >= threshold;
   }
 
-  /** A limit of 0 is disabled. */
+  /**
+   * Returns the lower of two limits. Ignores a limit of 0, which means that the limit is disabled.
+   */
   private static long lowerLimit(long one, long other) {
     return one == 0 || other == 0 ? one + other : Math.min(one, other);
   }
 
-  /** With one replica on several nodes, a pod that is away loses the updates of its records. */
+  /**
+   * Returns whether a cluster of several pods may have only one copy of some records. Updates of
+   * such a record are lost while its pod is down.
+   */
   private boolean lacksSecondCopies(List<NodeNamespace> copies, int pods) {
     if (pods == 1) {
       return false;

@@ -24,7 +24,13 @@ public final class ConvergenceOracle implements Oracle {
     this.violations = violations;
   }
 
-  /** Accepts a PDB that refuses a number of evictions for which the servers lack the room. */
+  /**
+   * Accepts a PDB that allows fewer pod evictions than desired, if the servers have no room for
+   * more.
+   *
+   * @param serversLackRoom whether the servers have too little room for a given number of pod
+   *     evictions
+   */
   public void allowRefusedDrainsWhile(IntPredicate serversLackRoom) {
     lacksRoom = serversLackRoom;
   }

@@ -34,9 +34,16 @@ public final class DataAtRiskOracle implements Oracle {
   private final SimulatedClient client;
   private final OracleViolations violations;
   private List<Member> atReconcileStart = List.of();
+
+  /** The members of the last stable state. */
   private List<Member> members = List.of();
+
+  /** The keys of the tracked records that existed in the last stable state. */
   private List<String> records = List.of();
+
+  /** The keys of the lost records for which the status has not reported a loss yet. */
   private List<String> unreported = List.of();
+
   private boolean reported;
   private final UserConsent consent;
 
@@ -100,7 +107,7 @@ public final class DataAtRiskOracle implements Oracle {
       return;
     }
     // A cache that returns to an older version can make the operator repeat a true report with a
-    // later time.
+    // later time. A report is therefore checked only if its list of pods has changed.
     if (claimsLoss(change.after())
         && !after
             .possibleDataLoss()
@@ -120,6 +127,10 @@ public final class DataAtRiskOracle implements Oracle {
     reported &= claimsLoss(change.after()) || !after.disruption().lostNodes().isEmpty();
   }
 
+  /**
+   * Called at a new stable state. Finds the records that were lost since the previous stable state,
+   * and notes the records that exist now.
+   */
   private void startPeriod(StableClusterSnapshot stable) {
     List<Server> servers =
         store.list(Kinds.POD).stream()
@@ -146,7 +157,8 @@ public final class DataAtRiskOracle implements Oracle {
     if (unreported.isEmpty() && !consent.isInEffect()) {
       unreported = missing;
     }
-    // Track only the records written once before the faults. A crash may drop a recent write.
+    // Track only the "rest-" keys, which the client never rewrites. A crash may drop a recent
+    // write.
     records = held.stream().filter(key -> key.startsWith("rest-")).toList();
   }
 

@@ -47,7 +47,11 @@ public final class EventDedupOracle implements Oracle {
 
   private final SimulationEngine engine;
   private final OracleViolations violations;
+
+  /** How many breaker openings were emitted as events, by cluster UID. */
   private final Map<String, Integer> emitted = new TreeMap<>();
+
+  /** How many breaker openings the stored status counts, by cluster UID. */
   private final Map<String, Integer> openings = new TreeMap<>();
 
   /** How often each breaker has opened, including after trials whose status write failed. */
@@ -57,7 +61,12 @@ public final class EventDedupOracle implements Oracle {
   private final Map<String, Long> stateAtLastEvent = new TreeMap<>();
   private final Map<String, Deque<Instant>> recent = new TreeMap<>();
   private final Map<ClusterKey, ResourceVersion> newestSeen = new TreeMap<>();
+
+  /**
+   * A counter that rises whenever something happens that allows the operator to repeat an event.
+   */
   private long state;
+
   private long generation;
   private int openingsSeen;
   private int upgrades;
@@ -224,7 +233,10 @@ public final class EventDedupOracle implements Oracle {
     }
   }
 
-  /** Events received over HTTP use {@code involvedObject}. */
+  /**
+   * Returns the UID of the object that the event is about. Events received over HTTP have it in
+   * {@code involvedObject}.
+   */
   private static String about(JsonObject event) {
     return event.text("regarding").or(() -> event.text("involvedObject", "uid")).orElse("");
   }

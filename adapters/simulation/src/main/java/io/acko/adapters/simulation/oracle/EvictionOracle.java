@@ -7,7 +7,8 @@ import java.util.List;
 
 /**
  * Checks that a pod eviction which the PDB allows never removes the last replica of a record. This
- * applies in every reconcile mode.
+ * also applies while the operator does not apply the spec, for example because the cluster is
+ * paused or the breaker is open.
  */
 public final class EvictionOracle implements Oracle {
   private final LastReplicaOracle replicas;

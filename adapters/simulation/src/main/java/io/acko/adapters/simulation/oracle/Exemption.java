@@ -37,7 +37,10 @@ public enum Exemption {
    */
   FAILURE_AFTER_LAST_CHECK,
 
-  /** An update destroyed a stored record in a cluster that by design has no minimum size. */
+  /**
+   * An update destroyed a stored record in a cluster that by design has no minimum size ({@code
+   * min-cluster-size}).
+   */
   NO_MIN_CLUSTER_SIZE,
 
   /** An update destroyed a stored record, because the minimum size allows the loss of a rack. */
@@ -52,7 +55,10 @@ public enum Exemption {
   /** An older write won, because the clock of its server was ahead. */
   CLOCK_SKEW,
 
-  /** A delete missed a copy on a node that was migrating or isolated. There are no tombstones. */
+  /**
+   * A delete missed a copy on a node that was migrating or isolated. Community Edition keeps no
+   * marker of a delete (tombstone), so that copy can bring the record back.
+   */
   DELETE_MISSED_A_COPY,
 
   /** A server loaded deleted records after a crash, an eviction or a restart without refill. */

@@ -15,7 +15,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Counts the exemptions of a run, and checks that the operator has told the user of each. */
+/**
+ * Counts how often a run uses each {@link Exemption}, which is an accepted reason why a guarantee
+ * was not met. If an exemption requires an event or a condition, checks that the operator has
+ * reported it.
+ */
 public final class ExemptionOracle implements Oracle {
   private final SimulationEngine engine;
   private final OracleViolations violations;
@@ -44,7 +48,12 @@ public final class ExemptionOracle implements Oracle {
     use(exemption, engine.now());
   }
 
-  /** Counts an exemption. A report by the operator counts only from the time {@code cause} on. */
+  /**
+   * Counts an exemption.
+   *
+   * @param cause when its cause began. An event or a condition from before that time is not
+   *     accepted as the operator's report.
+   */
   void use(Exemption exemption, Instant cause) {
     counts.merge(exemption, 1, Integer::sum);
     causes.put(exemption, cause);

@@ -124,7 +124,11 @@ final class ExpectedState {
     return pods;
   }
 
-  /** Returns the first difference from the desired state, if any. */
+  /**
+   * Returns the first difference from the desired state, if any.
+   *
+   * @param lacksRoom whether the servers have too little room for a given number of pod evictions
+   */
   Optional<String> firstDifference(IntPredicate lacksRoom) {
     return resource()
         .or(this::objects)
@@ -204,7 +208,10 @@ final class ExpectedState {
         : Optional.of("services and policies are " + there + ", expected " + expected);
   }
 
-  /** Requires that the PDB allows the evictions that the spec allows. */
+  /**
+   * Returns a message if the PDB's limit differs from the desired limit without a valid reason. The
+   * filters after the comparison each drop a case in which a different limit is correct.
+   */
   private Optional<String> budget(IntPredicate lacksRoom) {
     Optional<Problem> refusal = cluster.clusterStatus().problem(Reason.EVICTION_WOULD_LOSE_DATA);
     String cause = refusal.map(problem -> ": " + problem.message()).orElse("");

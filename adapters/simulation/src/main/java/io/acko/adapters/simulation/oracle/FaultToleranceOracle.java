@@ -32,13 +32,14 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Checks the fault tolerance that the status reports. If the status reports that a machine or zone
- * may be lost, that machine or zone must not have the last replica of any acknowledged record. The
- * oracle also checks the number of complete copies, and the pods that must not be stopped.
+ * Checks the fault tolerance that the status reports. If the status reports that the cluster
+ * survives the loss of a machine or zone, that machine or zone must not have the last replica of
+ * any acknowledged record. The oracle also checks the number of complete copies, and the pods that
+ * must not be stopped.
  *
  * <p>A status is checked only if no server has changed since shortly before the reconcile that
- * wrote it. The operator's cache may not show yet that a new pod has started. The reported number
- * of copies then cannot account for a record that is only on that pod.
+ * wrote it. Even then, the operator's cache may not show yet that a new pod has started. The check
+ * of the copies therefore skips records that are only on such pods.
  */
 public final class FaultToleranceOracle implements Oracle, MeshListener {
   /** How long the other servers can take to notice a change (server 8.1.2: up to 2.9 s). */
@@ -54,7 +55,8 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
   private Instant lastChange = Instant.EPOCH;
 
   /**
-   * The pods whose start the current reconcile can know of: from its cache, or as former members.
+   * The pods that the current reconcile knows to have started. Either the cache shows their server
+   * container, or the status lists them in the last stable cluster.
    */
   private final Set<Uid> knownToHaveStarted = new TreeSet<>(Comparator.comparing(Uid::text));
 
@@ -174,7 +176,14 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
         });
   }
 
+  /**
+   * Checks the status for one kind of place: Kubernetes nodes or zones.
+   *
+   * @param claimed for each place, the percentage that the status says would be lost with it
+   * @param placeOf returns the place of a Kubernetes node
+   */
   private void check(Map<String, Integer> claimed, Function<String, String> placeOf) {
+    // For each record, the place that has all its replicas, or "" if they are in several places.
     Map<String, String> onlyPlace = new TreeMap<>();
     for (StoredObject pod : store.list(Kinds.POD)) {
       String place = placeOf.apply(pod.pod().node());

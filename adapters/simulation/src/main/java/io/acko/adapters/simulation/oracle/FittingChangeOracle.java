@@ -40,7 +40,10 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
   /** The operator may refuse a change that comes this close to a limit, in percentage points. */
   private static final int MARGIN = 5;
 
-  /** A warning is justified if the loss of a node would use this part of a limit. */
+  /**
+   * A capacity warning is justified if, after the loss of a node, the usage of the other nodes
+   * would reach this fraction of a limit.
+   */
   private static final double TIGHT = 0.75;
 
   private final Mesh mesh;
@@ -48,10 +51,13 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
   private final NoFalseAlarmOracle alarms;
   private final OracleViolations violations;
   private boolean fits;
+
+  /** Whether the sizing before or during the change was {@link #TIGHT}, which justifies a hold. */
   private boolean tightDuringChange;
+
   private Optional<Sizing> applied = Optional.empty();
 
-  /** The usage of the fullest node and its limit, both in percent. */
+  /** The usage of the fullest node and its limit, both in percent. A limit of 0 is disabled. */
   private record Level(double used, double limit) {
     boolean hasRoom() {
       return limit == 0 || used + MARGIN < limit;
@@ -107,7 +113,10 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
     }
   }
 
-  /** Judges a change of a stable cluster before it is made. */
+  /**
+   * Call this before a stable cluster is changed. Calculates whether the change fits, and allows
+   * the operator to report a wait if it does not.
+   */
   public void begin(Sizing before, Sizing after, boolean restarts) {
     fits = fits(before, after, restarts ? 1 : 0);
     tightDuringChange = isTight(before, /* evicts= */ true);
@@ -144,6 +153,11 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
     violations.report(this, "the advice did not let the change finish: " + message);
   }
 
+  /**
+   * Returns whether the servers have room for the change.
+   *
+   * @param podsAway how many pods are down at once; 0 if the change restarts no pod
+   */
   private boolean fits(Sizing before, Sizing after, int podsAway) {
     boolean restarts = podsAway > 0;
     BulkRecords bulk = mesh.bulk();
@@ -180,9 +194,9 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
   }
 
   /**
-   * Returns whether the fullest server has reached an eviction threshold. Such a server stops
-   * counting its records without a TTL (8.1.2). Only a TTL histogram can then prove that a change
-   * evicts no records.
+   * Returns whether the fullest server has reached an eviction threshold. Such a server no longer
+   * counts how many of its records have no TTL (server 8.1.2). Only a TTL histogram can then prove
+   * that a change evicts no records.
    */
   private boolean stopsCounting(List<NodeId> nodes, Sizing sizing) {
     double records = fullest(nodes, sizing) * mesh.bulk().live();
@@ -211,7 +225,7 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
     return true;
   }
 
-  /** Returns the partitions of the fullest node. */
+  /** Returns how many partitions the fullest node holds. */
   private double fullest(List<NodeId> nodes, Sizing sizing) {
     return Collections.max(mesh.bulk().partitions(nodes, sizing.replicas()).values());
   }

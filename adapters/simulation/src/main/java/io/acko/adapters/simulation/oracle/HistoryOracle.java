@@ -48,12 +48,15 @@ public final class HistoryOracle implements Oracle, MeshListener {
   private Optional<Incident> incident = Optional.empty();
 
   /**
-   * The last incident that left the servers full. It explains later record evictions, until a
-   * server holds a larger share of the records than at the end of that incident.
+   * The last incident that left the servers full. Later record evictions are attributed to this
+   * incident too. That ends when an evicting server holds a larger share of the records than {@link
+   * #shareWhenFull}.
    */
   private Optional<Incident> leftFull = Optional.empty();
 
+  /** The {@link #share} of a server when the incident {@link #leftFull} ended. */
   private double shareWhenFull;
+
   private int replicas = 1;
   private int members;
   private boolean lostWrites;
@@ -66,7 +69,10 @@ public final class HistoryOracle implements Oracle, MeshListener {
 
   private boolean clocksDiffered;
   private boolean sawMissingMember;
+
+  /** Whether a PDB that blocks all pod evictions has been written since the last fault. */
   private boolean pdbClosedSinceFault = true;
+
   private Instant lastFault = Instant.MIN;
   private Instant lastQuery = Instant.EPOCH;
 
@@ -277,7 +283,8 @@ public final class HistoryOracle implements Oracle, MeshListener {
       lostWrites = true;
     }
     used.forEach(exemptions::use);
-    // A server evicts only at its next nsup cycle, which can follow the end of a scale-down.
+    // Remember a scale-down even if no records were evicted yet. A server evicts only when its
+    // namespace supervisor (nsup) next runs, which can be after the scale-down has ended.
     if (servers.size() < members || (ended.hasEvictions() && leftFull.isEmpty())) {
       leftFull = Optional.of(ended);
       shareWhenFull = share(servers.getFirst());

@@ -55,10 +55,21 @@ public final class HolderTracker implements Oracle, MeshListener {
 
   private Holders holders = Holders.NONE;
   private MinimumPolicy policy = MinimumPolicy.NONE;
+
+  /**
+   * When the members or the policy last changed; empty once the operator had a chance to apply that
+   * change.
+   */
   private Optional<Instant> unobservedChange = Optional.empty();
+
   private Instant nextSample = Instant.MIN;
   private boolean minimumMayBeTooLow;
   private boolean policyOutdated;
+
+  /**
+   * Whether, at the last sample, the connected servers had a copy of every record, or all absent
+   * holders had been erased.
+   */
   private boolean complete = true;
 
   public HolderTracker(
@@ -118,14 +129,18 @@ public final class HolderTracker implements Oracle, MeshListener {
   }
 
   /**
-   * Like {@link #isComplete}, but without relying on a recovery that the operator may have missed.
+   * Like {@link #isComplete}, but the group must also be complete according to all {@link #earlier}
+   * holders. The operator may not have seen yet that the records have moved.
    */
   boolean isKnownComplete(List<Server> group) {
     return isComplete(group)
         && earlier.stream().allMatch(one -> one.areCoveredBy(volumesOf(group)));
   }
 
-  /** Returns whether these servers lack records, whichever holders the operator last observed. */
+  /**
+   * Returns whether too many holders are absent from this group, according to both the current and
+   * all {@link #earlier} holders. It then does not matter which holders the operator last observed.
+   */
   boolean isKnownIncomplete(List<Server> group) {
     return Stream.concat(earlier.stream(), Stream.of(holders))
         .noneMatch(one -> one.areCoveredBy(volumesOf(group)));
@@ -215,7 +230,10 @@ public final class HolderTracker implements Oracle, MeshListener {
     }
   }
 
-  /** A server that cannot resolve its seeds is not cut off, but stays outside the cluster too. */
+  /**
+   * Returns whether a server is outside the cluster. It is either cut off from its peers, or it
+   * runs without having joined, for example because it cannot resolve its seeds.
+   */
   private static boolean isApart(Server server) {
     return server.isCutOff() || (server.isRunning() && server.clusterView().size() == 0);
   }

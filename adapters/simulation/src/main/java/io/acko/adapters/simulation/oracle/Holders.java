@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The PVCs that held all records at a time when the cluster had no migrations left.
+ * The PVCs that together held all records at a time when the cluster had no migrations left. Each
+ * of these PVCs is called a holder.
  *
  * @param replicas how many of the PVCs held each record
  * @param acrossRacks whether the replicas of a record were in different racks
@@ -16,7 +17,8 @@ record Holders(List<Volume> volumes, int replicas, boolean acrossRacks) {
   /**
    * The content of a pod's PVC.
    *
-   * @param erasures how often the PVC was emptied before, because an emptied PVC is no holder
+   * @param erasures how often the PVC has been emptied. An emptied PVC has lost its records, so it
+   *     counts as a different volume.
    */
   record Volume(String pod, String rack, String pvcUid, int erasures) {}
 
@@ -29,7 +31,10 @@ record Holders(List<Volume> volumes, int replicas, boolean acrossRacks) {
             && absent.stream().map(Volume::rack).distinct().count() == 1);
   }
 
-  /** Returns whether no more holders are absent than after the loss of the largest rack. */
+  /**
+   * Returns whether the number of absent holders is at most the size of the largest rack. The
+   * absent holders may be in different racks.
+   */
   boolean resemblesRackLoss(List<Volume> present) {
     int absent = absentFrom(present).size();
     return volumes.stream()

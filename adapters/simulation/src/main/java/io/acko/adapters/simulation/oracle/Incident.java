@@ -72,6 +72,11 @@ final class Incident {
                                 : Exemption.FAILURE_NOT_OBSERVED));
   }
 
+  /**
+   * Returns the kind of failure that explains a lost write, if any.
+   *
+   * @param reverted whether the record still exists, but without the acknowledged value
+   */
   private Optional<Exemption> failure(boolean reverted) {
     return when(Fact.FAILURE, stops >= replicas, Exemption.ALL_REPLICAS_FAILED)
         .or(() -> when(Fact.ISOLATION, stops > 0, Exemption.ISOLATED_NODE_STOPPED))

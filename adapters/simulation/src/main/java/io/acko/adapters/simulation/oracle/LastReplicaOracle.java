@@ -17,8 +17,8 @@ import java.util.TreeSet;
  * Checks that every acknowledged record has a replica on a different running node whenever the
  * operator disrupts a running node.
  *
- * <p>A single node, or a node that is repaired after a failure, may instead keep the record on a
- * PVC.
+ * <p>A restart is also allowed if the node keeps the record on a PVC, but only if no other node is
+ * running or the cluster has not yet recovered from a fault.
  */
 public final class LastReplicaOracle implements Oracle {
   private final ObjectStore store;

@@ -25,6 +25,11 @@ public final class MetadataOracle implements Oracle, MeshListener {
   private final SimulatedAerospike aerospike;
   private final OracleViolations violations;
   private final Mesh mesh;
+
+  /**
+   * Whether the index and the UDF must exist. Reset after a loss that is no violation, so that they
+   * are created again.
+   */
   private boolean created;
 
   public MetadataOracle(

@@ -13,7 +13,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What the user has chosen about {@code min-cluster-size}.
+ * The settings that decide whether the operator must protect records with {@code min-cluster-size}.
+ * A server refuses clients while its cluster is smaller than that minimum.
  *
  * @param overridden whether the spec sets its own value, or the cluster hibernates or resumes
  * @param supported whether the cluster has the latest defaults and starts its pods in parallel

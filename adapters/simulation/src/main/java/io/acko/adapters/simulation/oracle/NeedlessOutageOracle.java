@@ -18,7 +18,8 @@ import java.util.Optional;
  * <p>Such an outage must never happen during creation, a planned change or a drain, or when a
  * stable cluster has a failure. If a failure coincides with a change of members, the operator may
  * have to lower the minimum first, and gets the time of an {@link OperatorReaction} for that.
- * Hibernation and a value in the spec are not checked.
+ * Nothing is checked while the cluster hibernates or resumes, or while the spec sets its own {@code
+ * min-cluster-size}.
  */
 public final class NeedlessOutageOracle implements Oracle, MeshListener {
   /** Servers that start together need this long to find each other. */
@@ -31,7 +32,8 @@ public final class NeedlessOutageOracle implements Oracle, MeshListener {
   private Optional<Instant> outageSince = Optional.empty();
 
   /**
-   * The time of the last fault or override. Cleared once the operator has seen a stable cluster.
+   * When the last fault happened, or when {@link MinimumPolicy#overridden} was last true. Cleared
+   * once the operator has seen a stable cluster.
    */
   private Optional<Instant> lastDisturbance = Optional.empty();
 

@@ -186,6 +186,7 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
                 .ifPresent(why -> violations.report(this, step + " although " + pod + ": " + why)));
   }
 
+  /** Returns why a required fact about the node is unknown; empty if all these facts are known. */
   private static Optional<String> open(AerospikeNodeInfo node) {
     return Stream.of(
             node.membership().size(),

@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Checks that a run without faults has no Warning, no problem that needs a person, and no {@code
- * DataAtRisk}. The alerts follow from the problems.
+ * Checks that a run without faults has no Warning event, no problem that needs a person, and no
+ * {@code DataAtRisk}. Alerts need no check of their own, because they are derived from the
+ * problems.
  */
 public final class NoFalseAlarmOracle implements Oracle {
   private final OracleViolations violations;

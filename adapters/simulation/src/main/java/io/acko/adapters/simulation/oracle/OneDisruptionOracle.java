@@ -35,9 +35,21 @@ public final class OneDisruptionOracle implements Oracle {
   private final ObjectStore store;
   private final SimulatedAerospike aerospike;
   private final OracleViolations violations;
+
+  /**
+   * The disrupted pods, by key. The value is the UID of the pod that the operator deleted, or the
+   * empty string if a scale-down removes the pod.
+   */
   private final Map<String, String> disrupted = new TreeMap<>();
+
   private final Set<String> existing = new TreeSet<>();
+
+  /**
+   * The pods whose last removal did not count as a new disruption, for example because a drain
+   * evicted the pod or because the pod was not ready.
+   */
   private final Set<String> repaired = new TreeSet<>();
+
   private boolean ignoresPods;
 
   /** The largest batch that a spec has requested since the last time without any disrupted pod. */
@@ -105,8 +117,8 @@ public final class OneDisruptionOracle implements Oracle {
   }
 
   /**
-   * A scaled-down pod counts as disrupted until it is gone. A quota may have prevented its
-   * creation.
+   * A scaled-down pod counts as disrupted until it is gone. If the pod does not exist, for example
+   * because a quota prevented its creation, it counts as gone at once.
    */
   private void scaledDown(StoreChange change) {
     Optional<Integer> before = replicas(change.before());
@@ -126,6 +138,9 @@ public final class OneDisruptionOracle implements Oracle {
     }
   }
 
+  /**
+   * Counts a pod as disrupted, and reports a violation if too many other pods are still disrupted.
+   */
   private void take(String pod, String uid) {
     store.list(Kinds.POD).stream()
         .filter(

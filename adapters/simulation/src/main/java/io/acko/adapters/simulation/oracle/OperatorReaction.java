@@ -14,12 +14,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Tracks up to which time the operator must have reacted to the state of the servers.
+ * Decides whether the operator has had enough time to react to a change of the servers.
  *
- * <p>Faults can delay the operator for any time, so a fixed deadline would not do. The operator
- * gets three undisturbed reconciles in a row, and at least 20 seconds. In an undisturbed reconcile,
- * the cluster is not paused, every running server responds, and every request to the API server
- * succeeds.
+ * <p>Faults can delay the operator for any time, so a fixed deadline would cause false violations.
+ * Instead, the operator gets three undisturbed reconciles in a row, and at least 20 seconds. In an
+ * undisturbed reconcile, the cluster is not paused, every running server responds, and every
+ * request to the API server succeeds.
  */
 final class OperatorReaction implements OperatorListener {
   private static final int RECONCILES = 3;
@@ -29,7 +29,10 @@ final class OperatorReaction implements OperatorListener {
   private final Mesh mesh;
   private final Deque<Instant> undisturbedStarts = new ArrayDeque<>();
   private Instant start = Instant.MIN;
+
+  /** The operator must have reacted to everything that happened before this time. */
   private Instant dueUpTo = Instant.MIN;
+
   private boolean readServers;
   private boolean disturbed;
 

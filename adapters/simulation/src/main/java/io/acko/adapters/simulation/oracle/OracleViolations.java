@@ -5,7 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Collects the violations of one run. Keeps a few per oracle, so that one cannot hide the others.
+ * Collects the violations of one run. Keeps only the first few of each oracle, so that an oracle
+ * with many violations does not hide those of the other oracles.
  */
 public final class OracleViolations {
   private static final int MAX_PER_ORACLE = 5;

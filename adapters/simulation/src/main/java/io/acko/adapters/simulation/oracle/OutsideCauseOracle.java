@@ -44,7 +44,10 @@ public final class OutsideCauseOracle implements Oracle {
     }
   }
 
-  /** The writes that protect the pods are no progress, because an open breaker allows them too. */
+  /**
+   * Counts a successful write as progress. Writes that only protect the pods, such as a PDB update,
+   * do not count, because the operator also makes them while the breaker is open.
+   */
   @Override
   public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
     wentOn |=

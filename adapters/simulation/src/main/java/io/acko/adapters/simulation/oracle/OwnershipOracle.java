@@ -49,7 +49,9 @@ public final class OwnershipOracle implements Oracle {
     return claim.body().text("status", "phase").orElse("Pending").equals("Pending");
   }
 
-  /** Whether an existing cluster becomes the owner of an ownerless object with its label. */
+  /**
+   * Whether an existing cluster adopts an ownerless object that is labeled with the cluster's name.
+   */
   private boolean isAdopted(StoreChange change) {
     return change.before().owner().isEmpty()
         && store.list(Kinds.CLUSTER).stream()
@@ -63,6 +65,10 @@ public final class OwnershipOracle implements Oracle {
                             .equals(Optional.of(cluster.key().name())));
   }
 
+  /**
+   * Whether the change creates or updates an object for a cluster that has existed during the run,
+   * without changing the owner. After a stale read, that cluster may already be deleted.
+   */
   private boolean isLate(StoreChange change) {
     return change.kind() != StoreChange.Kind.DELETED
         && change.before().owner().equals(change.after().owner())
@@ -83,7 +89,10 @@ public final class OwnershipOracle implements Oracle {
         .forEach(cluster -> violations.report(this, cluster.key() + " was not deleted"));
   }
 
-  /** Matches by the UID label, or by name if the PVC has no such label. */
+  /**
+   * Whether the PVC belongs to an existing cluster. Compares the label with the cluster's UID, or
+   * the label with the cluster's name if the PVC has no UID label.
+   */
   private boolean isOfACluster(StoredObject claim) {
     Optional<String> uidLabel = claim.label(ObjectNames.CLUSTER_UID_LABEL);
     Optional<String> named = claim.label(ObjectNames.INSTANCE_LABEL);
@@ -96,8 +105,9 @@ public final class OwnershipOracle implements Oracle {
   }
 
   /**
-   * Whether the change adopts a PVC of a former cluster with the same name. No precondition can
-   * ensure that the adopting cluster still exists.
+   * Whether the change adopts a PVC of a former cluster with the same name. The adopting cluster
+   * may itself be deleted by now, because no precondition on the PVC can check that the cluster
+   * still exists.
    */
   private boolean isTakenOver(StoreChange change) {
     Optional<String> former = change.before().label(ObjectNames.CLUSTER_UID_LABEL);

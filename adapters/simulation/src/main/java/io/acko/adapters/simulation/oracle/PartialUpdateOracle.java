@@ -44,11 +44,18 @@ public final class PartialUpdateOracle implements Oracle, MeshListener {
   private final OracleViolations violations;
   private final Map<String, Account> accounts = new TreeMap<>();
 
-  /** The first exempt damage that the status has not reported yet. */
+  /**
+   * The first destroyed record that the status has not reported yet. An {@link Exemption} excuses
+   * the destruction itself, but not a missing report.
+   */
   private Optional<Damage> unreported = Optional.empty();
 
+  /** Whether the operator has had enough time to report the damage in {@link #unreported}. */
   private boolean reportDue;
+
+  /** Whether the status currently has a problem with one of the reasons in {@link #REPORTS}. */
   private boolean statusReports;
+
   private int destroyed;
 
   /** An account's acknowledged balance, and its last-update time in milliseconds. */
