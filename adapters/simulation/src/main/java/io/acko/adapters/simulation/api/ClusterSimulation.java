@@ -30,7 +30,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The running simulation behind a {@link SimulatedCluster}: the model, its oracles and its log. */
+/**
+ * The running simulation behind a {@link SimulatedCluster}: the model, its log, and its oracles,
+ * which each check one safety rule.
+ */
 final class ClusterSimulation {
   private static final int TRACE_KEPT = 300;
 
@@ -56,8 +59,8 @@ final class ClusterSimulation {
     Duration trafficPause = Duration.ofSeconds(1);
 
     /**
-     * Whether the test has backups. The oracles of a cluster would attribute the writes for a
-     * backup to a reconcile of the cluster.
+     * Whether the test has backups. If so, the oracles that check the reconciles of a cluster are
+     * left out, because they would treat a backup's API writes as writes of such a reconcile.
      */
     boolean hasBackups;
 
@@ -134,7 +137,11 @@ final class ClusterSimulation {
         .with("spec", object.map("spec"));
   }
 
-  /** The oracles of a client must see the spec that introduces its namespace. */
+  /**
+   * Creates a client and its oracles for each Aerospike namespace that has none yet. Call this
+   * before the spec is stored, because the oracles must observe the write that adds their
+   * namespace.
+   */
   void addClients(JsonObject spec) {
     ServerConfig.namespaceNames(ClusterSpec.read(spec)).forEach(this::client);
   }

@@ -72,8 +72,8 @@ import org.jspecify.annotations.Nullable;
  * <p>While time passes, the simulator checks the operator's invariants, for example that it never
  * stops the last replica of a record. A violation, a lost record or a timeout is an {@link
  * AssertionError} that carries the timeline and the seed. {@link SimulationTest} or {@link #run}
- * adds the timeline and the seed to the failures of your own assertions, and makes the final
- * checks.
+ * adds the timeline and the seed to the failures of your own assertions, and checks the invariants
+ * and the records once more at the end of the test.
  *
  * <p>An instance is not thread-safe, but separate instances can run in parallel.
  */
@@ -295,8 +295,9 @@ public class SimulatedCluster {
   }
 
   /**
-   * Gives the consent to a loss of data that the operator may ask for in the current change. From
-   * now on, lost records of these namespaces do not fail the test, whatever the cause.
+   * If a change would lose data, the operator may wait for the user's consent. This method gives
+   * that consent for the current change. From now on, lost records of these namespaces do not fail
+   * the test, whatever the cause.
    */
   public SimulatedCluster acceptDataLoss(String... namespaces) {
     log(Actor.USER, "accepts data loss in " + List.of(namespaces));
@@ -559,7 +560,10 @@ public class SimulatedCluster {
     verify();
   }
 
-  /** Makes the final checks. */
+  /**
+   * Checks at the end of a test that no invariant was violated and no record was lost without
+   * consent.
+   */
   void verify() {
     if (simulation == null) {
       return;

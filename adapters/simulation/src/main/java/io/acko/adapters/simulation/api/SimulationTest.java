@@ -10,8 +10,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Marks a JUnit Jupiter test class that has a {@link SimulatedCluster} in a field. After each test,
- * the final checks run. If the test fails for any reason, its stack trace ends with the timeline
- * and the seed.
+ * the simulator checks that the operator violated no invariant and that no record was lost without
+ * consent. If the test fails for any reason, its stack trace ends with the timeline and the seed.
  */
 @ExtendWith(SimulationExtension.class)
 @Inherited

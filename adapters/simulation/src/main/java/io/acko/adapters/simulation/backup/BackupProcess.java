@@ -23,19 +23,25 @@ import java.util.function.UnaryOperator;
 /** The backup loop of one operator process, on simulated adapters. */
 public final class BackupProcess implements ReconcileExecutor {
 
-  /** Longer than the spacing of reconciles, so that some of them see a stale status. */
+  /**
+   * How far the cache lags behind the API server. It is deliberately longer than the spacing of
+   * reconciles, so that some reconciles see a stale status.
+   */
   private static final Duration CACHE_LAG = Duration.ofMillis(1500);
 
   private final SimulationEngine engine;
   private final OperatorProcess clusters;
   private final BackupLoop loop;
   private boolean alive = true;
+
+  /** Counts the calls of {@link #wakeAt}. Only the timer of the latest call takes effect. */
   private long timers;
 
   /**
    * Starts the process.
    *
-   * @param bug replaces a port, to verify that a bug is detected
+   * @param bug lets a test replace the Job repository with a faulty one, to verify that the
+   *     simulation detects the bug
    * @param problems receives what the process would log
    */
   public BackupProcess(

@@ -47,7 +47,7 @@ final class JobContainers {
   private final StoredObject pod;
   private final JobRequest request;
 
-  // The scratch volume, on which each container leaves something for the next ones.
+  // These fields model the scratch volume, in which containers pass results to later containers.
   private final Map<String, Integer> written = new TreeMap<>();
   private final List<StoreOperation> changes = new ArrayList<>();
   private StoreContents fetched = StoreContents.EMPTY;
@@ -80,7 +80,10 @@ final class JobContainers {
         .toList();
   }
 
-  /** Returns whether a container only decides, so that no fault can affect it. */
+  /**
+   * Returns whether a container only computes a decision from what earlier containers have left. It
+   * accesses neither the store nor the servers, so their faults cannot affect it.
+   */
   static boolean decides(JsonObject container) {
     return request(container).isPresent();
   }
@@ -125,6 +128,9 @@ final class JobContainers {
     return IntStream.range(0, PARTS).mapToObj(index -> inStore(() -> part.accept(index))).toList();
   }
 
+  /**
+   * Wraps an action that needs the store. During an outage, the Job fails instead of running it.
+   */
   private Runnable inStore(Runnable action) {
     return () ->
         store

@@ -22,7 +22,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** A bucket with one directory for each attempt of a backup. It holds files and decides nothing. */
+/**
+ * A simulated bucket with one directory for each attempt of a backup. It only stores files. The
+ * Jobs decide what to write and delete.
+ */
 public final class SimulatedBackupStore {
 
   private final SortedMap<String, Directory> directories = new TreeMap<>();
@@ -55,7 +58,7 @@ public final class SimulatedBackupStore {
         .toList();
   }
 
-  /** Returns the keys that a backup has of a namespace. */
+  /** Returns the keys of the records that a backup contains for an Aerospike namespace. */
   public Set<String> keys(String id, String namespace) {
     return records(new BackupId(id)).getOrDefault(namespace, new TreeMap<>()).keySet();
   }
@@ -125,7 +128,7 @@ public final class SimulatedBackupStore {
     return outage;
   }
 
-  /** Returns what a Job fetches for its decision. */
+  /** Returns all files except the data files. A Job reads them to decide what to do. */
   StoreContents contents() {
     SortedMap<String, String> files = new TreeMap<>();
     directories.forEach(

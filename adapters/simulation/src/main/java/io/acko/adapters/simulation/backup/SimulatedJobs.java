@@ -21,7 +21,10 @@ import java.util.Optional;
 /** The Job controller and the kubelet for the Jobs of backups. A Job has one pod and no retry. */
 public final class SimulatedJobs {
 
-  /** Longer than the Aerospike nodes need to notice that a node has left. */
+  /**
+   * The duration of one action of a container, such as one part of a scan. It is longer than the
+   * Aerospike nodes need to notice that a node has left.
+   */
   private static final Duration ACTION_TIME = Duration.ofSeconds(4);
 
   /** A deleted pod keeps running this long, as it does while its kubelet is slow. */

@@ -25,7 +25,7 @@ final class FillSearch {
     int survivedStep = -1;
     int failedStep = Math.ceilDiv(tooFull, STEP);
     for (int runs = 0; failedStep - survivedStep > 1; runs++) {
-      // After two failures, the cause may not be the fill. A run without a fill shows that at once.
+      // If the first two runs failed, try 0% next. If that fails too, no fill can pass.
       int bisection = survivedStep < 0 ? 0 : (survivedStep + failedStep) / 2;
       int step =
           Math.clamp(runs < 2 ? estimate / STEP : bisection, survivedStep + 1, failedStep - 1);

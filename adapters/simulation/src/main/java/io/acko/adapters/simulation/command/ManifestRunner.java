@@ -31,8 +31,10 @@ final class ManifestRunner {
   /**
    * Creates a runner.
    *
-   * @param fillPercent the fill that the user chose; empty to search for the highest that passes
-   * @param details receives each reported run before the verdicts, with a name that suits a file
+   * @param fillPercent how full the storage is; empty to search for the highest percentage that
+   *     passes
+   * @param details called for each reported run before the verdicts are printed. Its first argument
+   *     names the run, for use in a file name
    */
   ManifestRunner(
       TextWriter writer,
@@ -74,7 +76,11 @@ final class ManifestRunner {
     return Collections.max(outcomes).exitCode();
   }
 
-  /** Two clusters with the same name must not overwrite each other's reports. */
+  /**
+   * Returns the cluster's part of a report's file name; empty if there is only one cluster. If
+   * clusters share a name, their position is added, so that they do not overwrite each other's
+   * reports.
+   */
   private static String reportPrefix(InputCluster cluster, List<InputCluster> clusters) {
     if (clusters.size() == 1) {
       return "";

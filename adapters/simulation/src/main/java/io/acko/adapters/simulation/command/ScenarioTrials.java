@@ -29,7 +29,9 @@ final class ScenarioTrials {
   private final long seed;
   private final NavigableMap<Integer, Trial> trials = new TreeMap<>();
 
-  /** One run. Its verdict decides the terminal's row, the exit code and the HTML report. */
+  /**
+   * One run. Its verdict decides the row in the printed table, the exit code and the HTML report.
+   */
   record Trial(
       StandardScenario scenario, int fillPercent, RunRecording run, ScenarioVerdict verdict) {
     private Trial withNote(String note) {

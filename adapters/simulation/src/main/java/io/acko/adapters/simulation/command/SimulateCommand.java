@@ -190,7 +190,10 @@ public final class SimulateCommand implements Callable<Integer> {
     return new TextWriter(spec.commandLine().getOut(), SUMMARY_WIDTH);
   }
 
-  /** Rejects an empty or ignored range, which would otherwise be reported as passed. */
+  /**
+   * Validates {@code --seeds} and the options that are combined with it. Without this check, the
+   * command could report success although it did not run the requested seeds.
+   */
   private void requireSeeds() {
     boolean given = isGiven("--seeds");
     if (given && seeds < 1) {
@@ -216,6 +219,7 @@ public final class SimulateCommand implements Callable<Integer> {
     return recording.problems().stream().map(problem -> problem.text()).findFirst();
   }
 
+  /** Prints one run, writes its HTML report, and returns the exit code. */
   private int one(RunRecording recording) {
     timeline().print(recording);
     int written = write(html, SimulationReport.render(recording));
@@ -248,6 +252,7 @@ public final class SimulateCommand implements Callable<Integer> {
     }
   }
 
+  /** Runs the demo twice with one seed. Returns a problem if the runs differ or fail. */
   private Optional<String> demo(long number) {
     RunRecording run = new DemoScenario(number).run();
     return run.equals(new DemoScenario(number).run())

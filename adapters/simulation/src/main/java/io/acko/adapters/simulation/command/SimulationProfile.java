@@ -8,7 +8,10 @@ import java.util.Locale;
 public enum SimulationProfile {
   /** Many spec changes, and few failures of Aerospike nodes. */
   DURABILITY,
-  /** Refill restarts under faults, with client deletes. No deleted record may come back. */
+  /**
+   * Pods restart with empty storage (a refill) while faults occur and clients delete records. No
+   * deleted record may reappear.
+   */
   DELETES,
   /** Random user actions and a random subset of all fault types. */
   SWARM,

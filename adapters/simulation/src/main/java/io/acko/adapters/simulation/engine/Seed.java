@@ -3,7 +3,10 @@ package io.acko.adapters.simulation.engine;
 /** The random seed that determines a whole run. */
 public record Seed(long value) {
 
-  /** Returns the independent stream for a name. Changing a name changes the run of every seed. */
+  /**
+   * Returns an independent stream of random numbers, derived from this seed and the name. If you
+   * rename a stream, its numbers change, so existing seeds no longer reproduce their runs.
+   */
   public RandomStream stream(String name) {
     long bits = RandomStream.mix(value);
     for (int i = 0; i < name.length(); i++) {

@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Adds defaults as the API server does. The defaults reveal the bug of an operator that compares
- * whole stored objects with its desired objects.
+ * Adds defaults as the API server does. A stored object therefore differs from the object that the
+ * operator sent. If the operator wrongly expects the two to be equal, the simulation reveals that
+ * bug.
  */
 final class ApiDefaults {
   private static final int LEAST_PORT = 30_000;

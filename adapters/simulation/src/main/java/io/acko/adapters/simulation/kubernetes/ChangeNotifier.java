@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** Delivers each change to all listeners before the next, even if a listener causes a change. */
+/**
+ * Delivers the store's changes to its listeners in order. If a listener causes another change, that
+ * change waits until all listeners have received the current change.
+ */
 final class ChangeNotifier {
   private final List<StoreChange.Listener> listeners = new ArrayList<>();
   private final Deque<StoreChange> pending = new ArrayDeque<>();

@@ -39,8 +39,14 @@ public final class EvictionApi {
   }
 
   /**
-   * The default eviction policy: pending and terminating pods can always be evicted, unready pods
-   * if the PDB is satisfied, and ready pods if a disruption is allowed.
+   * Returns whether the PDB blocks the eviction of the pod.
+   *
+   * <ul>
+   *   <li>A pending or terminating pod can always be evicted.
+   *   <li>A ready pod can be evicted if more pods are healthy than the PDB requires.
+   *   <li>An unready pod can be evicted in that case too, or if the policy is {@code AlwaysAllow}.
+   *       It can also be evicted if the PDB requires at least one healthy pod and is satisfied.
+   * </ul>
    */
   private boolean protects(StoredObject budget, StoredObject pod) {
     boolean waits =

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/** The merge step of server-side apply. Keyed lists merge by key; other lists are atomic. */
+/**
+ * The merge step of server-side apply. A list with a merge key, such as the name of a container, is
+ * merged item by item. Any other list is replaced.
+ */
 final class FieldMerge {
   /** Key fields are removed last, because an item cannot be found without them. */
   private static final List<String> KEYS =
@@ -22,6 +25,12 @@ final class FieldMerge {
     this.keyed = keyed;
   }
 
+  /**
+   * Merges an applied object into the stored object.
+   *
+   * @param now the object that the field manager applies now
+   * @param dropped the paths of the fields to remove
+   */
   static JsonObject apply(String kind, JsonObject live, JsonObject now, SortedSet<String> dropped) {
     FieldMerge merge = new FieldMerge(FieldPaths.isBuiltIn(kind));
     JsonValue merged = merge.merge("", live, now);
@@ -94,7 +103,11 @@ final class FieldMerge {
     return JsonArray.of(items);
   }
 
-  /** An item keeps its key while it has other fields. */
+  /**
+   * Returns {@code left}, which is what remains of a list item after a field was removed. If the
+   * removal changed the item's merge key and other fields remain, returns the unchanged item
+   * instead.
+   */
   private static JsonValue unlessNameless(JsonValue item, JsonValue left) {
     boolean same = FieldPaths.key(left).equals(FieldPaths.key(item));
     return same || left.isEmpty() ? left : item;

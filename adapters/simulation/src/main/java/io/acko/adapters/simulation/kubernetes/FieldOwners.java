@@ -12,8 +12,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The managedFields of an object. Ownership from updates is computed lazily, because most objects
- * are never applied.
+ * The managedFields of an object: which field manager owns which field. An ordinary update is only
+ * recorded, and its effect on ownership is computed when needed, because most objects never receive
+ * a server-side apply.
  */
 public final class FieldOwners {
   /** The reason of a server-side apply conflict. */
@@ -22,7 +23,11 @@ public final class FieldOwners {
   static final FieldOwners NONE = new FieldOwners("", new TreeMap<>(), null);
 
   private final String kind;
+
+  /** The field paths that each manager owns, without the effect of {@link #edits}. */
   private final SortedMap<String, SortedSet<String>> shares;
+
+  /** The latest update since the last apply, which links to the earlier updates. */
   private final @Nullable Edit edits;
 
   private FieldOwners(

@@ -11,8 +11,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Flattens an object into the paths that a field manager can own. Selectors, unkeyed lists and
- * lists in custom resources are atomic.
+ * Flattens an object into the paths that a field manager can own in server-side apply.
+ *
+ * <p>Some values are atomic, which means that one path covers the entire value: selectors, lists
+ * whose items have no merge key, and the lists of a cluster or a template outside its metadata.
  */
 final class FieldPaths {
   /** The path separator. */
@@ -66,7 +68,10 @@ final class FieldPaths {
         && list.items().stream().allMatch(item -> key(item).isPresent());
   }
 
-  /** Returns a list item's merge key. A finalizer is its own key. */
+  /**
+   * Returns the merge key that identifies an item in its list, such as a container's name. A string
+   * with a slash is assumed to be a finalizer, and the string itself is the key.
+   */
   static Optional<String> key(JsonValue item) {
     if (item instanceof JsonString(String text) && text.contains("/")) {
       return Optional.of(text);

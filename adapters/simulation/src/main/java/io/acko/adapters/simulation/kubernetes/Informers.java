@@ -35,6 +35,7 @@ public final class Informers implements WatchHub.Watcher {
     return ObjectKind.watched().stream().filter(kind -> !seenUpTo.containsKey(kind)).toList();
   }
 
+  /** Returns the last resourceVersion that the cache of each kind has received. */
   public Map<ObjectKind, ResourceVersion> seenUpTo() {
     return seenUpTo;
   }

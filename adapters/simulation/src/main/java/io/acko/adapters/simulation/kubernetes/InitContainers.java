@@ -57,7 +57,12 @@ final class InitContainers {
   /**
    * Returns whether the volume init containers let the server start.
    *
-   * @param complete reports that the init container that erases volumes has succeeded
+   * <p>A pod with these containers normally waits for the operator's command {@code start} in an
+   * annotation. If there is no command at all after the timeout, the pod starts on two conditions:
+   * its files list it as initialized, and a server was allowed to start on each of its PVCs before.
+   *
+   * @param timedOut whether the pod has waited long enough to start without the operator
+   * @param complete called when the init container that erases volumes has succeeded
    */
   boolean prepareVolumes(StoredObject pod, boolean timedOut, Runnable complete) {
     if (pod.annotation(ObjectNames.VOLUME_INIT_ID).isEmpty()) {

@@ -37,10 +37,14 @@ final class Kubelet implements StoreChange.Listener {
   private final Scheduler scheduler;
   private final InitContainers initContainers;
   private final ProjectedFiles files;
+
+  /** The UIDs of the pods whose startup has begun. */
   private final Set<String> begun = new TreeSet<>();
+
+  /** The UIDs of the pods that are terminating, or whose Kubernetes node has failed. */
   private final Set<String> ending = new TreeSet<>();
 
-  /** The pods whose server crashed while the kubelet was cut off. */
+  /** The UIDs of the pods whose server crashed while their Kubernetes node was unreachable. */
   private final Set<String> crashedUnnoticed = new TreeSet<>();
 
   private Predicate<StoredObject> reachesCluster = _ -> true;
@@ -48,7 +52,10 @@ final class Kubelet implements StoreChange.Listener {
   private Function<StoredObject, Optional<ContainerExit>> startupCheck = _ -> Optional.empty();
   private Predicate<StoredObject> joinCheck = _ -> true;
   private BiFunction<String, String, Optional<String>> info = (_, _) -> Optional.empty();
+
+  /** The number of pod IPs assigned so far. */
   private int addresses;
+
   private boolean ipv6Only;
 
   Kubelet(SimulationEngine engine, ObjectStore store, Scheduler scheduler) {
@@ -76,6 +83,7 @@ final class Kubelet implements StoreChange.Listener {
     info = servers;
   }
 
+  /** Gives new pods only an IPv6 address, with which the server cannot start. */
   void useIpv6Only() {
     ipv6Only = true;
   }
@@ -114,7 +122,10 @@ final class Kubelet implements StoreChange.Listener {
     }
   }
 
-  /** A pod whose volume has no source stays in ContainerCreating. */
+  /**
+   * Mounts the volumes and then runs the init containers. If a volume refers to an object that does
+   * not exist, the pod stays in ContainerCreating.
+   */
   private void mount(StoredObject seen) {
     if (seen.mountsAbsentObject()) {
       living(seen)
@@ -147,7 +158,10 @@ final class Kubelet implements StoreChange.Listener {
             });
   }
 
-  /** Runs the init container for a refill, if the pod has one, and then the server. */
+  /**
+   * Runs the init container for a refill (a restart with empty storage), if the pod has that
+   * container. Then starts the server.
+   */
   private void refill(StoredObject seen, RefillRun run) {
     Optional<StoredObject> pod = living(seen).filter(one -> !lacksServerImage(one));
     Optional<RefillContainer> container = pod.flatMap(RefillContainer::of);
@@ -343,6 +357,10 @@ final class Kubelet implements StoreChange.Listener {
                             .probed(state.containersReady(), isGated(pod), engine.now())));
   }
 
+  /**
+   * Terminates a deleted pod after a random part of its grace period. If the pod may hold (pause)
+   * migrations, the shortest possible time grows by the timeout of the preStop hook.
+   */
   private void end(StoredObject pod) {
     if (ending.add(pod.uid().text())) {
       int grace =
@@ -364,6 +382,7 @@ final class Kubelet implements StoreChange.Listener {
     }
   }
 
+  /** Returns the current version of a pod; empty if it is gone, replaced or terminating. */
   private Optional<StoredObject> living(StoredObject seen) {
     return store.get(seen.key()).filter(pod -> pod.uid().equals(seen.uid()) && !pod.terminating());
   }
@@ -384,11 +403,16 @@ final class Kubelet implements StoreChange.Listener {
     return pod.unpullableContainer().isPresent() || pod.hasCrashingExporter();
   }
 
+  /** Whether the operator has set the annotation that makes the readiness probe fail. */
   private static boolean isGateClosed(StoredObject pod) {
     return pod.annotation(ObjectNames.READINESS_GATE_STATE)
         .equals(Optional.of(ObjectNames.GATE_CLOSED));
   }
 
+  /**
+   * Whether the pod has {@code spec.readinessGates}. This is independent of the annotation that
+   * {@link #isGateClosed} reads.
+   */
   private static boolean isGated(StoredObject pod) {
     return !pod.spec().list("readinessGates").isEmpty();
   }

@@ -20,7 +20,10 @@ public record NodeCapacity(int pods, Optional<String> taint) {
 
   public static final NodeCapacity ONE_POD = new NodeCapacity(1, Optional.empty());
 
-  /** A zone without Kubernetes nodes. Every other zone has all nodes. */
+  /**
+   * The name of a zone without Kubernetes nodes. A pod that requires this zone cannot be scheduled.
+   * Any other zone name matches every node.
+   */
   public static final String EMPTY_ZONE = "empty-zone";
 
   /** The allocatable memory of every Kubernetes node. */

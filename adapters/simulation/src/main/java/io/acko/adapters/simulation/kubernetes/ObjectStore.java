@@ -31,6 +31,7 @@ public final class ObjectStore {
     this.uids = engine.seed().stream("uids");
   }
 
+  /** Adds a check that can reject creates and updates, as a validating webhook does. */
   public void admit(AdmissionHook hook) {
     admission.addHook(hook);
   }
@@ -152,7 +153,8 @@ public final class ObjectStore {
 
   /**
    * Returns why the API server would refuse to create an object now, if the present object of that
-   * name were gone. An oracle can thus ask whether a pod's successor would be admitted.
+   * name were gone. The simulator uses this to check whether the replacement of a pod would be
+   * admitted.
    */
   public Optional<Rejected> reviewSuccessor(StoreWriter by, ObjectKey key, JsonObject body) {
     WriteRequest request = creation(by, key, body);

@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 public final class PodFiles {
   private PodFiles() {}
 
-  /** Returns the files that the init container copied, or else the current ConfigMap data. */
+  /**
+   * Returns the files that the init container copied. If it has copied none, returns the files in
+   * the pod's annotations, or else the current ConfigMap data.
+   */
   public static JsonObject of(ObjectStore store, StoredObject pod) {
     if (!pod.pod().configFiles().isEmpty()) {
       return pod.pod().configFiles();
@@ -37,7 +40,10 @@ public final class PodFiles {
         .orElse(JsonObject.EMPTY);
   }
 
-  /** Returns the files that a preflight pod gets from its annotations; empty for other pods. */
+  /**
+   * Returns the files in the annotations of a preflight pod, which is a short-lived pod that tests
+   * a change. The result is empty for other pods.
+   */
   public static JsonObject annotated(Map<String, String> annotations) {
     Map<String, String> files = new TreeMap<>();
     annotations.forEach(
@@ -60,11 +66,15 @@ public final class PodFiles {
                     .collect(Collectors.joining(" ")));
   }
 
-  /** The init container cannot distinguish an empty annotation from a missing one. */
+  /**
+   * Returns the access addresses in the pod's annotation. An empty annotation counts as missing,
+   * because the real init container cannot distinguish the two cases.
+   */
   static Optional<String> annotatedAddresses(StoredObject pod) {
     return pod.annotation(ObjectNames.ADVERTISED_ADDRESSES).filter(text -> !text.isEmpty());
   }
 
+  /** Returns the {@code PLACEHOLDER=value} pairs from the file's lines that start with the name. */
   private static Stream<String> pairs(JsonObject files, String file, String name) {
     return files
         .text(file)

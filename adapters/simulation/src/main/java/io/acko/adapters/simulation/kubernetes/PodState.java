@@ -20,7 +20,8 @@ import java.util.function.Consumer;
  * @param nodeUnreachable whether the Kubernetes node is unreachable
  * @param volumesInitialized whether the volume init container has succeeded
  * @param configFiles the ConfigMap data that the init container copied
- * @param refillReport the termination message of the init container for a refill
+ * @param refillReport the termination message of the init container for a refill, which is a
+ *     restart with empty storage
  * @param evicted whether the eviction API has set the condition DisruptionTarget
  */
 public record PodState(
@@ -114,6 +115,12 @@ public record PodState(
         });
   }
 
+  /**
+   * Returns the state after a readiness probe.
+   *
+   * @param gated whether the pod has a readiness gate, which must then also be open for the pod to
+   *     be Ready
+   */
   PodState probed(boolean succeeds, boolean gated, Instant now) {
     boolean all = running && succeeds && (gateOpen || !gated);
     return with(

@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a pod reads in its ConfigMap and downward API volumes. It schedules no events: the content
- * follows from the history of the objects.
+ * The files that a pod sees in its ConfigMap and downward API volumes. The kubelet updates these
+ * files with a delay. This class schedules no events for the updates. Instead, it keeps the history
+ * of the objects, and computes what the files contained at a given time.
  */
 public final class ProjectedFiles implements StoreChange.Listener {
   /** The kubelet's default {@code syncFrequency}. */
@@ -29,7 +30,11 @@ public final class ProjectedFiles implements StoreChange.Listener {
   private final SimulationEngine engine;
   private final Map<String, NavigableMap<Instant, JsonObject>> configMaps = new TreeMap<>();
 
-  /** By pod UID. The first entry is from the time at which the volumes were mounted. */
+  /**
+   * The history of each pod's migration hold annotation, by pod UID and then by the time at which
+   * the pod can read the value. The time of a pod's first entry counts as the time at which its
+   * volumes were mounted.
+   */
   private final Map<String, NavigableMap<Instant, Optional<String>>> holdAnnotations =
       new TreeMap<>();
 

@@ -4,7 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Plans the migrations of one partition for a new cluster, like server 8.1.2. */
+/**
+ * Plans the migrations of one partition for a new cluster, like server 8.1.2.
+ *
+ * <p>A node is identified by its index in the partition's node sequence. Node 0 is the final
+ * master, which is the master after the migrations. The code uses these terms:
+ *
+ * <ul>
+ *   <li>working: the node that acts as master until then;
+ *   <li>duplicates: the nodes that may have writes which the working master lacks;
+ *   <li>immigrators: the nodes that must receive a migration;
+ *   <li>family: a group of copies with the same history.
+ * </ul>
+ */
 final class Rebalance {
   private static final int LAST_SHARED_FAMILY = 14;
 
@@ -52,6 +64,7 @@ final class Rebalance {
     expect(working, duplicates, immigrators);
   }
 
+  /** Starts the partition empty, because no node has a copy. */
   private void takeFresh() {
     settle(partition, key);
     partition.sequence().forEach(nodeNamespace -> nodeNamespace.counters().fresh++);
@@ -100,6 +113,7 @@ final class Rebalance {
     return PartitionVersion.UNIQUE;
   }
 
+  /** Returns the version that the copy on node {@code n} has when the migrations begin. */
   private @Nullable PartitionVersion advanced(int n, int working, List<Integer> duplicates) {
     PartitionVersion old = before.get(n);
     boolean differing = !duplicates.isEmpty();
@@ -119,6 +133,11 @@ final class Rebalance {
     return new PartitionVersion(key, family, false, subset, false);
   }
 
+  /**
+   * Records which nodes send the partition to the final master, and which receive it from there.
+   * Also counts the witnesses: the other nodes that had a copy or will have one. The final master
+   * has one pending signal for each witness until the migrations end.
+   */
   private void expect(int working, List<Integer> duplicates, List<Integer> immigrators) {
     if (working != 0) {
       partition.awaited().add(partition.sequence().get(working));

@@ -15,9 +15,16 @@ public final class RequestRates {
 
   /** Request counts per interval. */
   private static final class Count {
+    /** The number of the current interval. */
     private long tick = -1;
+
+    /** The requests in the current interval. */
     private long now;
+
+    /** The requests in the previous interval. */
     private long before;
+
+    /** The number of intervals with at least one request. */
     private int busyTicks;
 
     void advance(long to) {

@@ -11,7 +11,11 @@ public record StoredRecord(String set, String value, int generation, long at, lo
   /** The expiration time of a record without a TTL. */
   public static final long NEVER = Long.MAX_VALUE;
 
-  /** Returns whether this version wins conflict resolution, by default on generation. */
+  /**
+   * Returns whether this copy wins a conflict with another copy of the record. The higher
+   * generation wins, and then the later update time. With {@code latestWins}, the update time is
+   * compared first.
+   */
   public boolean beats(StoredRecord other, boolean latestWins) {
     int byGeneration = Integer.compare(generation, other.generation);
     int byTime = Long.compare(at, other.at);

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 
 /**
- * The content of one node's {@code smd} directory.
+ * The content of one node's system metadata ({@code smd}) directory.
  *
  * <p>Nodes that form a cluster merge their metadata, and the latest change of each item wins. A
- * removed item is kept without a value, so unlike a deleted record it does not return.
+ * removed item is kept without a value, so a merge with an older copy cannot restore it.
  */
 public final class SystemMetadata {
   /** Truncation marks count milliseconds from this instant. */

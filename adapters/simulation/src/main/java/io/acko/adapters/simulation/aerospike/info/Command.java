@@ -25,7 +25,10 @@ record Command(String name, List<String> path, TreeMap<String, String> parameter
     return new Command(text.substring(0, end), words, path ? new TreeMap<>() : pairs(rest));
   }
 
-  /** An empty value and an absent one give different errors. */
+  /**
+   * Returns a parameter's value. An empty string is returned as present, because the server reports
+   * different errors for an empty and a missing parameter.
+   */
   Optional<String> parameter(String key) {
     return Optional.ofNullable(parameters.get(key));
   }

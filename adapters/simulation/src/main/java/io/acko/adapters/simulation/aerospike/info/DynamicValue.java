@@ -36,6 +36,10 @@ record DynamicValue(Server server, Parameter parameter, KeyValues list) {
         : Optional.empty();
   }
 
+  /**
+   * Returns whether a namespace has a benchmark histogram enabled. If so, {@code
+   * microsecond-histograms} cannot be set.
+   */
   private boolean measures() {
     return server.namespaces().stream()
         .map(nodeNamespace -> server.settings().namespace(nodeNamespace.namespace()).orElseThrow())
@@ -88,6 +92,10 @@ record DynamicValue(Server server, Parameter parameter, KeyValues list) {
     return list.number("heartbeat." + heartbeat);
   }
 
+  /**
+   * Returns whether the connect timeout is at most a third of the heartbeat timeout, which is
+   * {@code interval * timeout} milliseconds.
+   */
   private static boolean beats(long interval, long timeout, long connecting) {
     return connecting <= interval * timeout / 3;
   }

@@ -111,6 +111,7 @@ final class Indexes {
         : "ERROR:201:no index";
   }
 
+  /** Answers the path form {@code sindex/NAMESPACE/INDEX}. It only checks that the names exist. */
   private String old(Command command) {
     if (server.nodeNamespace(command.word(0)).isEmpty()) {
       return "ns_type=unknown";

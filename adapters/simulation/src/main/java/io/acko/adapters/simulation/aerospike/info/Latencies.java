@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The {@code latencies} command. It reports real request rates and zero latency. */
+/**
+ * The {@code latencies} command. It reports the rates of the requests that the simulated server has
+ * served, and always zero latency.
+ */
 final class Latencies {
   private static final List<String> KINDS =
       List.of(

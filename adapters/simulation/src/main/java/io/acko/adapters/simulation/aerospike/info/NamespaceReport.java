@@ -54,7 +54,10 @@ final class NamespaceReport {
           "migrate_record_receives",
           "migrate_signals_remaining",
           "migrate_fresh_partitions");
+
+  /** The start of 2010 in Unix seconds. Aerospike counts its times from then. */
   private static final long EPOCH = 1_262_304_000;
+
   private static final int REAL_PARTITIONS = 4096;
 
   private final Server server;

@@ -41,6 +41,11 @@ final class PartitionInfo {
     return text.toString();
   }
 
+  /**
+   * Returns the letter for the column {@code state}. A node that should hold a replica reports S if
+   * its copy is complete (the version ends with {@code p-}), and otherwise D. Any other node
+   * reports A if it has no copy, and otherwise Z.
+   */
   private static char state(int replica, String version) {
     if (replica >= 0) {
       return version.endsWith("p-") ? 'S' : 'D';

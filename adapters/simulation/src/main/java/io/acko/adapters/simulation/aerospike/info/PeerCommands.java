@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Info commands for peers, alumni and seeds. */
+/**
+ * Info commands for peers, alumni (former peers) and seeds. The parameter {@code kind} of the
+ * methods is empty for access addresses, and {@code alternate-} for alternate access addresses.
+ */
 final class PeerCommands {
   private static final int CONVENTIONAL_PORT = 3000;
   private static final int HIGHEST_PORT = 65_535;
@@ -59,6 +62,10 @@ final class PeerCommands {
     return port == 0 ? "" : server.startParameters().address() + ":" + port;
   }
 
+  /**
+   * Lists the peers that changed after the command's {@code generation}. If that is missing or 0,
+   * lists the current peers.
+   */
   private String changed(Command command, String kind) {
     int known =
         command

@@ -116,7 +116,10 @@ final class StatisticsCommands {
     return mesh.time().now();
   }
 
-  /** An unknown namespace has its own error format. */
+  /**
+   * Returns a namespace's statistics. For an unknown namespace, the response is {@code
+   * type=unknown} instead of the usual {@code ERROR} text.
+   */
   private String namespace(String name) {
     return server
         .nodeNamespace(name)

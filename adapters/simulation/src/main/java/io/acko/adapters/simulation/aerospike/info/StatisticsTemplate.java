@@ -14,7 +14,10 @@ import java.util.Set;
 
 /** A recorded statistics response with placeholders for the values that change. */
 final class StatisticsTemplate {
+  /** The constant text before each placeholder, and finally the text after the last placeholder. */
   private final List<String> fixed = new ArrayList<>();
+
+  /** The name of the statistic for each placeholder, in order. */
   private final List<String> live = new ArrayList<>();
 
   /** Loads a template from a class path resource. */

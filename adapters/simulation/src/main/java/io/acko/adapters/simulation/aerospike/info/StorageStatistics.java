@@ -24,7 +24,10 @@ record StorageStatistics(KeyValues settings) {
   private static final List<String> OF_BACKED_STRIPES =
       List.of("backing_write_q", "partial_writes", "defrag_partial_writes", "age");
 
-  /** Adapts the recorded statistics of a memory namespace to this storage. */
+  /**
+   * Takes statistics that were recorded from a real in-memory namespace, and adds or removes lines
+   * to match the storage in {@code settings}.
+   */
   List<String> in(List<String> sample) {
     List<String> lines = new ArrayList<>(sample);
     if (settings.get("storage-engine").filter("device"::equals).isPresent()) {

@@ -41,6 +41,9 @@ final class Truncations {
         .orElseGet(() -> note(command));
   }
 
+  /**
+   * Stores the time up to which records are truncated in the system metadata, or returns an error.
+   */
   private String note(Command command) {
     if (!server.clusterView().migrateAllowed()) {
       return Commands.TIMEOUT;
@@ -57,7 +60,10 @@ final class Truncations {
     return "ok";
   }
 
-  /** Parses nanoseconds since 1970. A non-numeric value is read as 0. */
+  /**
+   * Converts a last-update time from nanoseconds since 1970 to milliseconds since {@link
+   * SystemMetadata#EPOCH}. Returns 0 for a non-numeric value.
+   */
   private static long sinceEpoch(String lut) {
     return lut.matches("[0-9]{1,40}")
         ? new BigInteger(lut)

@@ -12,8 +12,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One proposed cluster, from agreement through exchange to rebalance. It stalls if the nodes'
- * configurations conflict.
+ * One proposed Aerospike cluster, which forms in three steps: the nodes agree on the members, each
+ * node takes over the new member list and cluster key (the exchange), and the partitions are
+ * rebalanced. If the nodes have different replication factors for a namespace, it stalls after the
+ * first step.
  */
 final class ClusterMembership {
   private static final long KEY_BITS = (1L << 48) - 1;
@@ -27,7 +29,7 @@ final class ClusterMembership {
   private boolean conflict;
   private boolean rebalanced;
 
-  /** Takes the members in succession order. */
+  /** Takes the members in descending order of node ID, so the principal is first. */
   ClusterMembership(Mesh mesh, List<Server> members) {
     this.mesh = mesh;
     this.members = List.copyOf(members);
@@ -101,6 +103,7 @@ final class ClusterMembership {
     return namespacesByName;
   }
 
+  /** Makes a member report the new member list, cluster key and peers. */
   private void show(Server member) {
     if (superseded || member.heartbeatGroup().isEmpty()) {
       return;

@@ -51,7 +51,10 @@ public final class ClusterView {
     return migrateAllowed;
   }
 
-  /** Returns whether the node has been an orphan long enough to drop its partitions. */
+  /**
+   * Returns whether the node has been without a cluster for so long that it dropped its partition
+   * map.
+   */
   public boolean isAbandoned() {
     return abandoned;
   }
@@ -60,7 +63,10 @@ public final class ClusterView {
     return clusterGeneration;
   }
 
-  /** Returns -1 until the first rebalance, before which clients cannot connect. */
+  /**
+   * Returns a counter of the changes to the partition map. It is -1 until the first rebalance, and
+   * clients cannot connect during that time.
+   */
   public int partitionGeneration() {
     return partitionGeneration;
   }

@@ -8,10 +8,12 @@ import io.acko.adapters.simulation.engine.RandomStream;
  * @param measured false to make all delays zero
  */
 public record ClusteringTimings(boolean measured) {
-  /** The upper limit of the clustering quantum. */
+  /** The upper limit of {@link #quantum}. */
   private static final long LONGEST_QUANTUM = 5_000;
 
+  /** The length of {@link #orphanTimeout}, as a multiple of the quantum. */
   private static final int GIVING_UP = 5;
+
   private static final long DEFAULT_INTERVAL = 150;
 
   /** Returns a random delay in the range, or zero if delays are disabled. */
@@ -25,7 +27,9 @@ public record ClusteringTimings(boolean measured) {
     return between(random, 130, 170) + (measured ? records / 33 : 0);
   }
 
-  /** Time between the principal's decisions. */
+  /**
+   * Time between two membership decisions of the principal, which is the cluster's leading node.
+   */
   long quantum(Server server) {
     long whole = expiry(server) + 2 * slack(server);
     return measured ? Math.min(LONGEST_QUANTUM, whole) : 0;
@@ -52,13 +56,20 @@ public record ClusteringTimings(boolean measured) {
     return Math.min(quantum(server), expiry(server) + 2 * slack(server) + quantum(server) / 4);
   }
 
-  /** Random extra delay after a node loss, which scales with the heartbeat interval. */
+  /**
+   * Random extra delay after a node loss. A heartbeat interval below the default shortens it.
+   *
+   * @param led whether the lost node was the principal
+   */
   long extraLossDelay(RandomStream random, Server lost, boolean led) {
     long drawn = led ? between(random, 250, 1_050) : between(random, 90, 420);
     return drawn * Math.min(DEFAULT_INTERVAL, lost.heartbeat("interval")) / DEFAULT_INTERVAL;
   }
 
-  /** How long an orphan reports its last cluster. This applies even if delays are disabled. */
+  /**
+   * How long an orphan (a node without a cluster) still reports its last cluster. This applies even
+   * if delays are disabled.
+   */
   long orphanTimeout(Server server) {
     long expiry = server.heartbeat("interval") * server.heartbeat("timeout");
     return GIVING_UP

@@ -131,13 +131,13 @@ final class DiskStore {
     return List.copyOf(stored.values());
   }
 
-  /** Returns the data that was erased. */
+  /** Empties one file or device. Returns the erased data of the namespaces that used it. */
   List<NodeNamespace> empty(String volume, String path) {
     created.remove(new VolumePath(volume, path));
     return erase(storage -> storage.paths().contains(new VolumePath(volume, path)));
   }
 
-  /** Returns the data that was erased. */
+  /** Erases an entire volume, including its system metadata. Returns the erased namespace data. */
   List<NodeNamespace> wipe(String volume) {
     created.removeIf(path -> path.isOn(volume));
     metadata.keySet().removeIf(path -> path.isOn(volume));
@@ -151,7 +151,7 @@ final class DiskStore {
 
   private Optional<NodeNamespace> stored(Server server, ConfBlock namespace) {
     NamespaceStorage storage = NamespaceStorage.of(server, namespace);
-    // A server truncates a file to its filesize. The model then loses all of it.
+    // If filesize was reduced, a real server truncates the file. The model drops all its data.
     boolean keeps =
         ServerConf.isPersistent(namespace)
             && !namespace.block("storage-engine").isTrue("cold-start-empty")

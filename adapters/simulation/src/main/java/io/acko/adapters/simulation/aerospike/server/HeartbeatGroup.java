@@ -7,8 +7,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of nodes that receive each other's heartbeats, and the clustering decisions of its
- * principal.
+ * A set of Aerospike nodes that receive each other's heartbeats. This class also makes the
+ * decisions of their principal, which is the node with the highest ID and decides who is in the
+ * cluster.
  */
 final class HeartbeatGroup {
   /** A full cluster ignores a ninth node. */
@@ -20,10 +21,17 @@ final class HeartbeatGroup {
   private final Mesh mesh;
   private final ClusteringTimings timings;
   private final List<Server> present = new ArrayList<>();
+
+  /** The nodes that arrived while the group was full, and wait for a free place. */
   private final List<Server> ignored = new ArrayList<>();
+
+  /** The clusters that the next decision must replace, even if the members stay the same. */
   private final List<ClusterMembership> passing = new ArrayList<>();
+
   private final ReclusterTimer reclusterTimer;
   private @Nullable ClusterMembership cluster;
+
+  /** When the last cluster was proposed, in milliseconds. */
   private long lastAction = Long.MIN_VALUE / 2;
 
   HeartbeatGroup(Mesh mesh) {
@@ -142,7 +150,7 @@ final class HeartbeatGroup {
     }
   }
 
-  /** Re-evaluates the membership after one quantum. */
+  /** Re-evaluates the membership after one quantum, the time between the principal's decisions. */
   void reconsider(Server server) {
     plan(mesh.time().now() + timings.quantum(server));
   }
@@ -181,9 +189,10 @@ final class HeartbeatGroup {
   }
 
   /**
-   * A member with a higher {@code min-cluster-size} than its principal joins, becomes an orphan and
-   * asks to join again ({@code clustering.c:5733}; measured on server 8.1.2). The other members
-   * keep serving, but their cluster key keeps changing.
+   * A new cluster can be large enough for its principal, but smaller than the {@code
+   * min-cluster-size} of another member. That member joins, leaves, and requests to join again
+   * ({@code clustering.c:5733}; measured on server 8.1.2). The other members keep serving, but
+   * their cluster key keeps changing.
    */
   private void leaveIfTooSmall(ClusterMembership formed) {
     List<Server> leaving =
@@ -214,6 +223,7 @@ final class HeartbeatGroup {
     return !servers.isEmpty() && servers.getFirst().minClusterSize() > servers.size();
   }
 
+  /** Returns the nodes without a duplicate ID, highest ID first. */
   List<Server> eligible() {
     return present.stream()
         .filter(server -> server.clusterView().duplicates().isEmpty())

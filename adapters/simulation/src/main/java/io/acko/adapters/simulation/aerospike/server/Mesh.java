@@ -166,7 +166,7 @@ public final class Mesh {
         running.stream()
             .filter(one -> one != server && one.isOpen() && one.isPeerOf(server))
             .count();
-    // Without DNS, the probe cannot tell which seeds are running.
+    // Without DNS, the probe cannot check which seeds are running, so all seeds count.
     long unknown = time.now() < namesUnresolvedUntil ? server.seeds().size() : 0;
     return 2L * view.size() > Math.max(others, unknown) + 1;
   }
@@ -205,8 +205,9 @@ public final class Mesh {
   }
 
   /**
-   * Isolates a node from its peers, but not from clients, until the given time. This combines the
-   * measured node loss and merge; it was not itself measured.
+   * Isolates a node from its peers, but not from clients, until the given time. Such an isolation
+   * was not measured on real servers. The model combines two cases that were measured: the loss of
+   * a node, and the merge of two clusters.
    */
   public void cutOff(Server server, long until) {
     if (!server.isRunning() || server.isCutOff() || server.heartbeatGroup().isEmpty()) {
@@ -286,6 +287,10 @@ public final class Mesh {
     time.at(when, action);
   }
 
+  /**
+   * Adds a server to the heartbeat group that it reaches. Several such groups are merged. If it
+   * reaches none, or DNS fails, it starts a new group.
+   */
   private void settle(Server server) {
     if (!server.isRunning()) {
       return;
@@ -322,6 +327,7 @@ public final class Mesh {
     }
   }
 
+  /** Merges all other heartbeat groups that a server reaches into the server's own group. */
   private void meet(Server server) {
     HeartbeatGroup own = server.heartbeatGroup().orElse(null);
     if (own != null && server.isRunning()) {
@@ -339,7 +345,10 @@ public final class Mesh {
     after(dropDelay + settings.timings().between(random, 1_500, 3_000), () -> settle(server));
   }
 
-  /** Stop-writes thresholds are checked every ten seconds. */
+  /**
+   * Returns the milliseconds until the next check of the stop-writes thresholds, which runs every
+   * ten seconds. Returns 0 if delays are disabled.
+   */
   private long untilCheck(Server server) {
     long period = 10_000;
     return settings.timings().measured() ? period - (time.now() - server.started()) % period : 0;
@@ -390,6 +399,7 @@ public final class Mesh {
     running.forEach(server -> server.namespaces().forEach(NodeNamespace::fragment));
   }
 
+  /** Returns the records of the latest {@code fill}, which the model counts but does not store. */
   public BulkRecords bulk() {
     return bulk;
   }

@@ -14,7 +14,7 @@ public record MeshSettings(int partitions, ClusteringTimings timings, MigrationR
 
   private static final int FEW_PARTITIONS = 16;
 
-  /** Returns the measured behaviour. */
+  /** Returns the partition count of a real server, and the delays that were measured on one. */
   public static MeshSettings measured() {
     return new MeshSettings(
         REAL_PARTITIONS, new ClusteringTimings(true), MigrationRate.measured(REAL_PARTITIONS));

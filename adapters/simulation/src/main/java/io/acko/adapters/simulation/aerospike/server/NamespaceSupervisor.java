@@ -37,7 +37,10 @@ final class NamespaceSupervisor {
     buildHistograms();
   }
 
-  /** Runs at the start and once per {@code nsup-hist-period}, also above an eviction threshold. */
+  /**
+   * Builds the TTL histogram at the start and then once per {@code nsup-hist-period}, even while
+   * the usage is above an eviction threshold.
+   */
   private void buildHistograms() {
     Duration period = Duration.ofSeconds(setting("nsup-hist-period"));
     if (server.isRunning() && period.isPositive()) {
@@ -67,7 +70,10 @@ final class NamespaceSupervisor {
     schedule();
   }
 
-  /** Evicts now if the next cycle would be the first to evict bulk records. */
+  /**
+   * Evicts records without waiting for the next cycle. This happens only if the supervisor is
+   * enabled, a threshold is reached, and no {@link BulkRecords} have been evicted yet.
+   */
   void startDueEviction() {
     PartitionTable table = data.partitionTable();
     if (table == null || setting("nsup-period") == 0 || mesh.bulk(data.namespace()).evicted() > 0) {
@@ -86,9 +92,12 @@ final class NamespaceSupervisor {
   }
 
   /**
-   * Returns whether the usage has reached an eviction threshold. Without bulk records, the check is
-   * based on the mean usage of the nodes. The model's few partitions are spread far less evenly
-   * than the 4,096 partitions of a real cluster.
+   * Returns whether the usage has reached an eviction threshold.
+   *
+   * <p>If the node has {@link BulkRecords}, its own usage counts. Otherwise its own usage would
+   * mislead, because the model's few partitions are spread far less evenly than the 4,096
+   * partitions of a real cluster. The check then uses the mean usage of the nodes, multiplied by
+   * {@link #imbalance}.
    */
   private boolean hasReached(
       String threshold, ToDoubleFunction<StorageUsage> percent, List<NodeNamespace> members) {
@@ -107,13 +116,20 @@ final class NamespaceSupervisor {
         >= setting(threshold);
   }
 
-  /** A newly configured replication factor moves no record before the next rebalance. */
+  /**
+   * Returns the factor by which the fullest node exceeds the mean. It uses the replication factor
+   * of the partition table, because a newly configured factor moves no record before the next
+   * rebalance.
+   */
   private double imbalance(List<NodeNamespace> members) {
     return new Placement(members.stream().map(member -> member.node().id()).toList())
         .imbalance(Objects.requireNonNull(data.partitionTable()).replicas());
   }
 
-  /** A cycle that finds nothing to evict leaves the statistics as they are (server 8.1.2). */
+  /**
+   * Makes the cluster evict the records that expire first. If no record has a TTL, the statistics
+   * are not updated either, as on server 8.1.2.
+   */
   private void evict() {
     BulkRecords bulk = mesh.bulk(data.namespace());
     List<Long> times = data.expirationTimes();

@@ -5,7 +5,10 @@ import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Handles nodes without a cluster, which report their last cluster for a while. */
+/**
+ * Handles orphans, which are Aerospike nodes without a cluster. An orphan still reports its last
+ * cluster until a timeout. It then reports no cluster and drops its partition map.
+ */
 final class OrphanState {
   private final Mesh mesh;
 
@@ -24,6 +27,12 @@ final class OrphanState {
     mesh.after(mesh.settings().timings().orphanTimeout(server), () -> giveUp(server, state));
   }
 
+  /**
+   * Makes an orphan forget its last cluster, unless it has joined a cluster since the timeout
+   * began.
+   *
+   * @param state how often the server had become an orphan when the timeout began
+   */
   private static void giveUp(Server server, int state) {
     boolean still = server.orphanStates() == state && !server.clusterView().isMember();
     if (still && server.isRunning() && server.clusterView().size() > 0) {

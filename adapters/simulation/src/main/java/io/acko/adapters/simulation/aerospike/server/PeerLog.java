@@ -24,7 +24,7 @@ public final class PeerLog {
     put(new Peer(server, false, generation));
   }
 
-  /** Clears the alumni. */
+  /** Removes the former peers, which Aerospike calls alumni. */
   public void forgetDeparted() {
     peers.removeIf(peer -> !peer.present());
   }

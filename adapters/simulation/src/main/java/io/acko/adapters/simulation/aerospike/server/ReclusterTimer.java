@@ -2,7 +2,10 @@ package io.acko.adapters.simulation.aerospike.server;
 
 import io.acko.adapters.simulation.aerospike.data.TimerQueue;
 
-/** Schedules the principal's next decision. Events can make the decision later, but not earlier. */
+/**
+ * Schedules when the principal (the leading Aerospike node) next decides on the members of its
+ * cluster. A pending decision can be postponed, but not moved to an earlier time.
+ */
 final class ReclusterTimer {
   private final TimerQueue time;
   private final Runnable decision;
@@ -18,6 +21,10 @@ final class ReclusterTimer {
     return pending;
   }
 
+  /**
+   * Schedules the decision for a time in milliseconds, unless it is already pending for a later
+   * time.
+   */
   void make(long at) {
     long next = Math.max(at, time.now());
     if (!pending || next > when) {
@@ -27,6 +34,7 @@ final class ReclusterTimer {
     }
   }
 
+  /** Runs the decision, unless it has been postponed since this timer was set. */
   private void keep(long planned) {
     if (pending && planned == when) {
       pending = false;

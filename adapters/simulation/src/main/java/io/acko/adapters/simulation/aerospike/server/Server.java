@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One simulated Aerospike server process. */
 public final class Server implements MigrationNode {
-  /** The recorded {@code system_free_mem_pct}. */
+  /** The constant {@code system_free_mem_pct} of the model, as recorded from a real server. */
   static final int FREE_MEMORY_PERCENT = 89;
 
   private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(40);
@@ -62,6 +62,7 @@ public final class Server implements MigrationNode {
     return metadata;
   }
 
+  /** Applies a truncation. The key is {@code NAMESPACE} or {@code NAMESPACE|SET}. */
   private void truncate(String key, long mark) {
     String[] names = key.split("\\|", 2);
     nodeNamespace(names[0]).ifPresent(one -> one.truncate(names.length > 1 ? names[1] : "", mark));
@@ -183,7 +184,10 @@ public final class Server implements MigrationNode {
     recordBytes = bytes;
   }
 
-  /** Small records never fill a namespace, so the simulation skips the checks for them. */
+  /**
+   * Returns whether records are larger than the default size. Records of the default size never
+   * fill a namespace, so the simulation skips the regular checks for full storage.
+   */
   boolean hasLargeRecords() {
     return recordBytes > StorageUsage.RECORD_BYTES;
   }
@@ -202,7 +206,10 @@ public final class Server implements MigrationNode {
     return now + skew.toMillis();
   }
 
-  /** Sets the clock skew, which breaks ties between records of equal generation. */
+  /**
+   * Sets how far this server's clock is ahead. This affects the last-update times of records, which
+   * decide a conflict between two copies of equal generation.
+   */
   public void skew(Duration ahead) {
     skew = ahead;
   }
@@ -276,6 +283,7 @@ public final class Server implements MigrationNode {
     heartbeatGroup = now;
   }
 
+  /** Returns how often this server has become an orphan, which is a node without a cluster. */
   int orphanStates() {
     return orphanStates;
   }

@@ -83,7 +83,10 @@ public record StorageUsage(
     return (int) (HUNDRED * used / total);
   }
 
-  /** A raw device has 1 GiB. */
+  /**
+   * Returns the storage size in bytes. If no size is configured, as for raw devices, the model
+   * assumes 1 GiB for each device.
+   */
   private static long total(KeyValues settings, int files) {
     long size =
         settings.number(files == 0 ? "storage-engine.data-size" : "storage-engine.filesize");

@@ -16,15 +16,22 @@ public record WriteBlocks(long recordBytes, long defragPercent) {
         server.recordBytes(), server.setting(namespace, "storage-engine.defrag-lwm-pct"));
   }
 
-  /** Returns the bytes of blocks that a new record takes. A record never spans two blocks. */
+  /**
+   * Returns the bytes that a new record occupies, including its share of the unused end of its
+   * block. That end stays unused because a record never spans two blocks.
+   */
   public double perFreshRecord() {
     long perBlock = BYTES / recordBytes;
     return perBlock == 0 ? (double) recordBytes : (double) BYTES / perBlock;
   }
 
   /**
-   * Returns the bytes of blocks that a record takes after many random updates. The time for which a
-   * block keeps k live records is proportional to 1/k, and the logarithm sums those times.
+   * Returns the bytes that a record occupies after many random updates: the block size divided by
+   * the mean number of live records in a block.
+   *
+   * <p>Each update leaves an obsolete copy in the record's old block. A block thus goes from {@code
+   * most} live records down to {@code fewest}, and is then defragmented. The time that it spends
+   * with k live records is proportional to 1/k. The logarithm approximates the sum of these times.
    */
   public double perOverwrittenRecord() {
     long most = BYTES / recordBytes;

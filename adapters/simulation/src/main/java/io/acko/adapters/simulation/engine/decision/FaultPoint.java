@@ -11,7 +11,10 @@ public final class FaultPoint {
 
   private final FaultScheduler scheduler;
   private final String actor;
+
+  /** During a replay, the script's faults by call number. Empty in a random run. */
   private final Optional<? extends SortedMap<Long, String>> given;
+
   private long number;
 
   FaultPoint(
@@ -25,7 +28,8 @@ public final class FaultPoint {
    * Returns the fault for this call, if any.
    *
    * @param enabled whether faults are allowed now; the call is counted either way
-   * @param random draws a fault, even if disabled, to keep the stream aligned
+   * @param random draws a fault, unless a script is replayed. It is also called while faults are
+   *     disabled, so that later random numbers do not depend on {@code enabled}
    */
   public Optional<String> next(boolean enabled, Supplier<Optional<String>> random) {
     number++;

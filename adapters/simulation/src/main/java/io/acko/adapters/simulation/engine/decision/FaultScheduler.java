@@ -39,7 +39,8 @@ public final class FaultScheduler {
   /**
    * Chooses an initial setting.
    *
-   * @param random the random value, always drawn to keep the stream aligned
+   * @param random the value if no script is replayed. The caller also draws it during a replay, so
+   *     that its later random numbers stay the same
    * @param fallback the value if the script has none
    */
   public String text(String actor, String what, String random, String fallback) {
@@ -107,6 +108,7 @@ public final class FaultScheduler {
     return fired.size() - 1;
   }
 
+  /** Replaces the recorded action at an index, after another of its parameters has been chosen. */
   void specify(int place, TimedAction action) {
     fired.set(place, new FiredChoice(fired.get(place).at(), action));
   }

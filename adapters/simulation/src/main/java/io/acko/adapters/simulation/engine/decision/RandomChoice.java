@@ -8,13 +8,16 @@ import java.util.TreeMap;
 /** One random choice of a run: an initial setting, a timed action or an injected fault. */
 public sealed interface RandomChoice {
 
-  /** The actor or fault point. */
+  /** The name of the simulated actor or the {@link FaultPoint} that the choice belongs to. */
   String actor();
 
   /** The name of the setting, action or fault. */
   String name();
 
-  /** The group of similar choices that the shrinker first tries to remove together. */
+  /**
+   * Names the group of choices with the same actor and name. The shrinker, which reduces a failing
+   * run to the choices that cause the failure, first tries to remove such a group together.
+   */
   default String family() {
     return actor() + " " + name();
   }

@@ -9,6 +9,8 @@ import java.util.function.Supplier;
 public final class ScheduledAction {
   private final FaultScheduler scheduler;
   private TimedAction action;
+
+  /** The index of this action among the scheduler's recorded choices; -1 until it has started. */
   private int place = -1;
 
   ScheduledAction(FaultScheduler scheduler, TimedAction action) {
