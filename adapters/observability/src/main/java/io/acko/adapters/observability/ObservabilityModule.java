@@ -31,8 +31,9 @@ import java.util.function.Supplier;
 
 /**
  * Binds the reconcile listeners and the telemetry endpoint. Requires bindings for {@link
- * HealthCheck}, {@link WatchAges}, {@link ApiRequests}, a supplier of {@link WorkQueueState},
- * {@link BackupCache}, {@link CronCalendar} and {@link LeaderStatus}.
+ * HealthCheck}, {@link WatchAges}, {@link UnreadableObjects}, {@link Executor}, {@link
+ * ApiRequests}, a supplier of {@link WorkQueueState}, {@link BackupCache}, {@link CronCalendar} and
+ * {@link LeaderStatus}.
  */
 public final class ObservabilityModule extends AbstractModule {
   private final int port;

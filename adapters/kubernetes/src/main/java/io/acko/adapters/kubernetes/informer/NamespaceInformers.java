@@ -41,7 +41,12 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One informer per kind, for one namespace or for all namespaces. */
+/**
+ * Holds one informer per kind, for one Kubernetes namespace or for all namespaces.
+ *
+ * <p>A kind is optional if its CRD may be missing. The informer of such a kind starts only once the
+ * API server serves the kind.
+ */
 final class NamespaceInformers {
   private static final String BY_OWNER = "controlling owner";
   private static final String BY_TEMPLATE = "template";
@@ -61,7 +66,12 @@ final class NamespaceInformers {
   private final InformerFactory factory;
   private final ApiDiscovery served;
   private final Set<ObjectKind> started = ConcurrentHashMap.newKeySet();
+
+  /**
+   * The informers that report no open watch but count as connected; see {@link #checkReachable}.
+   */
   private final Set<SharedIndexInformer<?>> reachable = ConcurrentHashMap.newKeySet();
+
   private final Map<ObjectKind, CacheStalenessDetector> detectors = new EnumMap<>(ObjectKind.class);
 
   private final Map<ObjectKind, InformerErrors> errors = new EnumMap<>(ObjectKind.class);
@@ -185,6 +195,7 @@ final class NamespaceInformers {
     return notSynced;
   }
 
+  /** Returns whether the informer of AerospikeClusters has ever received a 403. */
   boolean wasForbidden() {
     return errors(ObjectKind.AEROSPIKE_CLUSTER).wasForbidden();
   }
@@ -201,6 +212,10 @@ final class NamespaceInformers {
     return Objects.requireNonNull(errors.get(kind));
   }
 
+  /**
+   * Checks whether a kind is served, and starts its informer if so. Returns whether the result
+   * differs from the previous check.
+   */
   private boolean ask(ObjectKind kind) {
     boolean changed = served.discover(kind);
     if (served.isServed(kind)) {
@@ -209,7 +224,7 @@ final class NamespaceInformers {
     return changed;
   }
 
-  /** Returns a kind that is disconnected from the API server. */
+  /** Returns a kind whose informer is disconnected from the API server. */
   Optional<ObjectKind> unwatched() {
     return firstThat(informer -> !informer.isWatching() && !reachable.contains(informer));
   }
@@ -299,7 +314,10 @@ final class NamespaceInformers {
     return object.getMetadata().getResourceVersion();
   }
 
-  /** Returns the last synced versions. Call this first: objects read later are at least as new. */
+  /**
+   * Returns the resource version that each informer last synced. Call this before reading objects
+   * from the caches, so that the objects reflect at least these versions.
+   */
   Map<ObjectKind, ResourceVersion> seenUpTo() {
     Map<ObjectKind, ResourceVersion> seen = new EnumMap<>(ObjectKind.class);
     informers.forEach(

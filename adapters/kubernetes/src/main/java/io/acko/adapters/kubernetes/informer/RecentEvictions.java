@@ -31,7 +31,7 @@ final class RecentEvictions {
     }
   }
 
-  /** Returns the evicted pods that the status still lists as members. */
+  /** Returns the evicted pods that the status still lists as members of the Aerospike cluster. */
   synchronized Set<Uid> membersOf(ClusterStatus status) {
     return status.members().values().stream()
         .map(Member::pod)

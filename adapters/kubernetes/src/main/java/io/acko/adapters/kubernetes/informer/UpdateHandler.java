@@ -5,7 +5,10 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Passes on added and deleted objects, and updates in which one attribute has changed. */
+/**
+ * Calls a listener for each added or deleted object. For an update, calls it only if the value that
+ * {@code attribute} extracts from the object has changed.
+ */
 final class UpdateHandler<T> implements ResourceEventHandler<T> {
   private final Function<T, ?> attribute;
   private final Consumer<T> listener;

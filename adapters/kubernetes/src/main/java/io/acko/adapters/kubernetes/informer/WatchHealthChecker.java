@@ -28,7 +28,7 @@ final class WatchHealthChecker implements AutoCloseable {
   /**
    * Starts the periodic checks.
    *
-   * @param discover repeats the discovery of optional kinds
+   * @param discover checks again which optional CRDs are installed
    * @param sweep evicts deleted objects from the conversion cache
    */
   void start(Runnable discover, Runnable sweep) {

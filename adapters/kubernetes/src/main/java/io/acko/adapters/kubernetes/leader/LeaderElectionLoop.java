@@ -13,6 +13,8 @@ import org.slf4j.LoggerFactory;
 /** Runs a {@link LeaseElector} on its own thread and reports leadership changes. */
 public final class LeaderElectionLoop implements LeaderStatus, LeaderElection {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderElectionLoop.class);
+
+  /** How long {@link #close} waits for a running attempt to end. */
   private static final Duration LAST_ATTEMPT = Duration.ofSeconds(5);
 
   private final LeaseElector elector;
@@ -46,8 +48,9 @@ public final class LeaderElectionLoop implements LeaderStatus, LeaderElection {
   }
 
   /**
-   * Schedules the next attempt first, so that a timeout does not delay it. Missed attempts are not
-   * repeated.
+   * Tries to acquire or renew the Lease if that is due. The next run is scheduled first, so that
+   * the retry period already passes while a slow request waits. Runs that were missed meanwhile are
+   * skipped.
    */
   private void keepTrying(Runnable onStarted, Runnable onLost) {
     var _ =

@@ -14,7 +14,8 @@ import java.time.format.DateTimeFormatter;
  * The state of the leader election Lease.
  *
  * @param holder the leader's identity; empty if the Lease was released
- * @param renewed kept as text, because clocks of different hosts are never compared
+ * @param renewed the time of the last renewal; kept as text, because clocks of different hosts are
+ *     never compared
  * @param transitions how often the holder has changed
  */
 record Lease(

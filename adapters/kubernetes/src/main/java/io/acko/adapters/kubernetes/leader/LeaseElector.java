@@ -15,14 +15,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Acquires and renews the Lease, and tracks how long this replica may act as the leader.
  *
- * <p>Leadership is measured on a monotonic clock from before the last renewal was sent, and is
- * shorter than the time other replicas wait. A leader that hangs or loses its network therefore
- * stops writing before another can start.
+ * <p>After each successful renewal, this replica may act until the renew deadline. That time starts
+ * just before the renewal was sent, and is measured on a monotonic clock. Other replicas wait
+ * longer before they take the Lease. A leader that hangs or loses its network therefore stops
+ * writing before another can start.
  *
- * <p>Expired leadership resumes if a renewal succeeds, because its resource version proves that
- * there was no other holder. Once another replica has acquired the Lease, it is lost permanently.
+ * <p>If a renewal succeeds after the deadline, this replica is the leader again: the unchanged
+ * resource version proves that there was no other holder. But once another replica has taken the
+ * Lease from it, this process never becomes the leader again.
  */
 public final class LeaseElector implements LeaderStatus {
+  /** Used in place of a holder's name, to complete the log message "Lost the Lease to ...". */
   private static final String RESTORED = "its older version, so etcd was restored from a snapshot";
 
   private final LeaseStore store;
@@ -68,9 +71,9 @@ public final class LeaseElector implements LeaderStatus {
   }
 
   /**
-   * Returns whether an attempt is due. The leader renews the Lease only after a third of the renew
-   * deadline, because renewals are an idle operator's only writes. With a deadline of 10 s, a
-   * renewal is due after 3.3 s, which leaves 6.7 s for retries.
+   * Returns whether an attempt is due, which is always the case for a replica that is not the
+   * leader. The leader waits for a third of the renew deadline, so that an idle operator, which
+   * writes nothing else, sends few writes. With a deadline of 10 s, this leaves 6.7 s for retries.
    */
   boolean isDue() {
     return !isYoungerThan(settings.renewDeadline().dividedBy(3));
@@ -90,7 +93,9 @@ public final class LeaseElector implements LeaderStatus {
     return held == null ? tryToTake() : renew(held);
   }
 
-  /** Stops local writes first, then releases the Lease. */
+  /**
+   * Makes {@link #isLeader} false, so that this replica stops writing, and then releases the Lease.
+   */
   void release() {
     ended = true;
     releaseLease();
@@ -104,7 +109,10 @@ public final class LeaseElector implements LeaderStatus {
     }
   }
 
-  /** Handles an interrupted renewal that was applied although its response was lost. */
+  /**
+   * Retries a release that got a conflict. An interrupted renewal may have changed the resource
+   * version although its response was lost, so this replica may still be the holder.
+   */
   private void releaseAfterLostResponse() {
     if (store.read() instanceof Present(Lease lease) && lease.isHeldBy(settings.identity())) {
       store.replace(lease.released(time.now()));
@@ -162,6 +170,10 @@ public final class LeaseElector implements LeaderStatus {
     };
   }
 
+  /**
+   * Returns whether this replica may take the Lease. If another replica holds it, the Lease must
+   * have stayed unchanged for its own duration or the configured duration, whichever is longer.
+   */
   private boolean mayTake(Lease lease, long now) {
     if (lease.isFree() || lease.isHeldBy(settings.identity())) {
       return true;

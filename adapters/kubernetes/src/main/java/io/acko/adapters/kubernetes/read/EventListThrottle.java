@@ -32,7 +32,13 @@ final class EventListThrottle {
    */
   private final SequencedMap<Uid, List<ObservedEvent>> lastRead = new LinkedHashMap<>();
 
+  /** The nanoseconds that the next list adds to {@link #usedUntil}. */
   private long cost;
+
+  /**
+   * A time that each list moves further into the future. While it is more than {@link #BURST} ahead
+   * of the clock, lists are skipped.
+   */
   private long usedUntil;
 
   EventListThrottle(LongSupplier nanoTime) {

@@ -23,8 +23,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Reads without a {@code resourceVersion} parameter, so that the API server returns the most recent
- * data.
+ * Reads the current resource versions of a cluster's objects, so that the operator can verify its
+ * cache before a disruption. The requests have no {@code resourceVersion} parameter, so the API
+ * server returns the most recent data.
  */
 public final class KubernetesLiveVersionReader implements LiveVersionReader {
   /** The label selector that the informers use. */
@@ -110,8 +111,9 @@ public final class KubernetesLiveVersionReader implements LiveVersionReader {
   }
 
   /**
-   * Returns the path that lists the objects of one cluster only. After an operator upgrade, all
-   * clusters are read at once, and 200 lists of a whole namespace took gigabytes.
+   * Returns the path that lists the objects of one cluster only. Listing the whole namespace would
+   * be too expensive, because all clusters are read at once after an operator upgrade. With 200
+   * clusters, such lists took gigabytes.
    */
   private static ApiPath named(ClusterKey key, ObjectKind kind) {
     String selector = APPLICATION_SELECTOR + "," + ObjectNames.INSTANCE_LABEL + "=" + key.name();

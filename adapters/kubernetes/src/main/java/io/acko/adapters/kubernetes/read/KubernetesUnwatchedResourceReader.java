@@ -85,6 +85,8 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
     query.objects().forEach(ref -> objects.put(ref, lookup(cluster, ref)));
     Reading<List<JsonObject>> nodes =
         query.listNodes() ? listNodesThrottled() : new Reading.Unknown<>("not requested");
+    // By PersistentVolume: "reach" has the Kubernetes nodes that can use the volume, and "hosts"
+    // has its node if the volume is bound to a single one.
     TreeMap<String, Reading<SortedSet<String>>> reach = new TreeMap<>();
     TreeMap<String, String> hosts = new TreeMap<>();
     for (String volume : query.volumes()) {
@@ -229,6 +231,7 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
         case Accepted(JsonObject body) ->
             new ObjectLookup.Found(
                 ListingClusterObserver.object(ref.kind(), UncachedReader.stripped(body)));
+        // A 404 names the object only if the API server knows the kind.
         case Rejected rejected when rejected.code() == NOT_FOUND ->
             rejected.isStatus() && rejected.status().text("details", "name").isPresent()
                 ? new ObjectLookup.Absent()

@@ -12,8 +12,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Reads the Kubernetes nodes of pods that wait for an access address. Nodes are not listed or
- * watched.
+ * Reads the addresses of Kubernetes nodes, for pods that still wait for the address to advertise to
+ * clients. Each Node is read by name, without a list or a watch.
  */
 public final class NodeAddressReader {
   private final UncachedReader reader;

@@ -35,9 +35,11 @@ record NodeAffinityMatcher(List<JsonObject> terms) {
   }
 
   /**
-   * Returns the Kubernetes node that the affinity selects, if it selects exactly one. If no
-   * existing node matches, the host name is taken from the terms. Provisioners of local volumes use
-   * different label keys for the host name. A key for a zone does not count.
+   * Returns the Kubernetes node that the affinity selects, if it selects exactly one.
+   *
+   * <p>If no existing node matches, for example because the node was deleted, the host name is
+   * taken from the terms. Provisioners of local volumes use different label keys for the host name,
+   * so any key that matches {@link #HOST_KEY} is accepted. A key for a zone is not accepted.
    */
   Optional<String> onlyNode(List<JsonObject> nodes) {
     SortedSet<String> names = matching(nodes);

@@ -34,7 +34,10 @@ import java.util.stream.Stream;
 public final class PodMapper {
   private static final int SERVICE_PORT = 3000;
 
-  /** The termination message of the init container: the configuration hash and the addresses. */
+  /**
+   * The termination message of the init container. Group 1 is the hash of the configuration that it
+   * copied, and group 2 holds the advertised addresses. Either group can be empty.
+   */
   private static final Pattern INIT_REPORT = Pattern.compile("([0-9a-f]{16}|)((?: MY_\\S+)*)");
 
   private static final String REVISION_LABEL = "controller-revision-hash";
@@ -161,6 +164,10 @@ public final class PodMapper {
             time(pod.getMetadata().getCreationTimestamp())));
   }
 
+  /**
+   * Returns the state of a refill, which is a restart with emptied storage. The result is empty if
+   * the pod has no init container for refills.
+   */
   private static Optional<ObservedRefill> refill(Pod pod) {
     return Stream.ofNullable(pod.getSpec())
         .flatMap(spec -> spec.getInitContainers().stream())

@@ -24,7 +24,10 @@ final class PodProblemMapper {
 
   private PodProblemMapper() {}
 
-  /** Returns the problem of an init container, else of the server, else of a sidecar. */
+  /**
+   * Returns the pod's first problem. Among containers, the init containers are checked first, then
+   * the server, then the sidecars.
+   */
   static Optional<PodProblem> of(Pod pod) {
     PodStatus status = pod.getStatus();
     if (status == null) {
@@ -34,7 +37,8 @@ final class PodProblemMapper {
     if (status.getReason() != null && failed(status).isPresent()) {
       return failed(status);
     }
-    // Without IPv4, a container fails with a message that does not name the cause.
+    // The addresses are checked before the containers. In a pod without an IPv4 address, a
+    // container fails with a message that does not name the cause.
     Optional<PodProblem> network =
         PodProblem.ofAddresses(
             Stream.concat(

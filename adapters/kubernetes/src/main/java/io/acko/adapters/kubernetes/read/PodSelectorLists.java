@@ -13,11 +13,13 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Lists all PDBs or Services of a Kubernetes namespace, and keeps their selectors for a short time.
- * The clusters of a namespace share one list, and so do the many reconciles of a rolling restart.
+ * Lists the pod selectors of all PDBs or all Services in a Kubernetes namespace.
  *
- * <p>Only the PDBs are cached. Services are read only before a pod is created. A cached list could
- * miss a new Service, which would then route clients to that pod.
+ * <p>The list of PDBs is cached for a short time. The clusters of a namespace share that list, and
+ * so do the many reconciles of a rolling restart.
+ *
+ * <p>Services are read only before a pod is created, and are not cached. A cached list could miss a
+ * new Service, which would then route clients to that pod.
  */
 final class PodSelectorLists {
   /**

@@ -68,7 +68,10 @@ public final class WebhookInstaller {
     return List.copyOf(errors);
   }
 
-  /** Returns the Status message, or the root cause, which the client's own message omits. */
+  /**
+   * Returns the API server's error message. If there is none, describes the root cause, because the
+   * exception's own message omits it.
+   */
   private static String why(KubernetesClientException e) {
     return Optional.ofNullable(e.getStatus())
         .map(Status::getMessage)

@@ -27,8 +27,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Creates core/v1 Events.
  *
- * <p>The name is derived from the object's UID and the deduplication key, so the API server rejects
- * duplicates, even after a crash or a leader change.
+ * <p>The name of an Event is derived from the involved object's UID and {@link
+ * ClusterEvent#dedupKey}. The API server therefore rejects duplicates, even after a crash or a
+ * leader change.
  */
 public final class KubernetesEventRecorder implements EventRecorder {
   private static final Logger LOG = LoggerFactory.getLogger(KubernetesEventRecorder.class);

@@ -10,7 +10,10 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 
-/** Annotates the resource with a merge patch. This is a user action and needs no leadership. */
+/**
+ * Requests an immediate retry by annotating the AerospikeCluster with a merge patch. This is a user
+ * action, so the process does not need to be the leader.
+ */
 public final class KubernetesForceRetryRequester implements ForceRetryRequester {
   private final RestClient api;
   private final KubernetesFailureMapper mapper;

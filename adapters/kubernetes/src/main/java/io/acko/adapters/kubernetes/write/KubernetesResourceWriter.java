@@ -95,6 +95,16 @@ public final class KubernetesResourceWriter implements ResourceWriter {
    * <p>A webhook without dry-run support causes a 400, which is not a permanent failure.
    */
   @Override
+  /**
+   * Sends an apply as a dry run, and returns the failure if the API server rejects it. A conflict
+   * is ignored.
+   *
+   * <p>If the Go operator still manages fields of the object, every rejection is ignored. Those
+   * fields can cause a rejection that the real write avoids, because it first runs {@link
+   * FieldManagerMigration}.
+   *
+   * <p>A webhook without dry-run support causes a 400, which is not a permanent failure.
+   */
   public Optional<Failure> dryRun(ClusterResource owner, WriteStep.Apply step) {
     ApiPath path = path(owner, step).with("dryRun", "All");
     JsonObject body = step.manifest().body();
@@ -137,7 +147,10 @@ public final class KubernetesResourceWriter implements ResourceWriter {
     return migrationError.orElseGet(() -> mapper.outcome(patchExisting(path, body, expected)));
   }
 
-  /** Returns the managed fields patch for an object that the Go operator created. */
+  /**
+   * Returns the patch that transfers the Go operator's managed fields to this operator. The result
+   * is empty if no transfer is needed or the object cannot be read.
+   */
   private Optional<JsonArray> handover(ApiPath path) {
     return api.get(path) instanceof Accepted(JsonObject existing)
         ? new FieldManagerMigration(existing, fieldManager).patch()
@@ -197,7 +210,10 @@ public final class KubernetesResourceWriter implements ResourceWriter {
         .equals(Optional.of(ObjectNames.APPLICATION));
   }
 
-  /** Restores only the label that the informers select. The next reconcile then sees the object. */
+  /**
+   * Handles an owned object that is missing from the cache because it has lost the label that the
+   * informers select. Restores only that label, so that the next reconcile sees the object.
+   */
   private StepOutcome restoreLabel(ClusterResource owner, WriteStep step, JsonObject existing) {
     JsonObject label = JsonObject.ofTexts(Map.of(ObjectNames.NAME_LABEL, ObjectNames.APPLICATION));
     JsonObject metadata = preconditions(WritePrecondition.of(existing)).with("labels", label);

@@ -22,8 +22,9 @@ import java.util.function.Supplier;
 /**
  * Replaces the status with a conditional JSON Patch.
  *
- * <p>Server-side apply would keep fields of other field managers. After a takeover, the Go
- * operator's last error would stay in the status, and every reconcile would try to correct it.
+ * <p>Server-side apply is not used, because it would keep fields of other field managers. After a
+ * takeover, the Go operator's last error would stay in the status, and every reconcile would try to
+ * correct it.
  */
 public final class KubernetesStatusWriter implements StatusWriter {
   private final RestClient api;

@@ -13,8 +13,8 @@ import java.util.TreeSet;
  * Converts a {@link MetadataPatch} to a conditional JSON Patch.
  *
  * <p>A patch of the finalizers replaces the whole list, and therefore tests the resource version. A
- * patch that removes an annotation tests only the UID and the annotation's value, because it
- * follows the status write, which changes the resource version.
+ * patch that removes an annotation tests only the UID and the annotation's value. That patch is
+ * sent after the status write, so the observed resource version is already out of date.
  */
 final class MetadataJsonPatch {
   private static final String FINALIZERS = "/metadata/finalizers";

@@ -18,8 +18,9 @@ import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Logs one line per reconcile, and one for each problem that starts or ends. Reconciles without
- * changes and write conflicts are logged at DEBUG, so a healthy operator logs little.
+ * Logs one line per reconcile, and one for each problem that starts or ends. A reconcile that
+ * changed nothing, or that had a write conflict, is logged at DEBUG, so a healthy operator logs
+ * little.
  */
 public final class LoggingListener implements ReconcileListener {
   private static final Logger LOG = LoggerFactory.getLogger("io.acko.reconcile");

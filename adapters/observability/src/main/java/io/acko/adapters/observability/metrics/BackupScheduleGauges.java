@@ -69,8 +69,8 @@ public final class BackupScheduleGauges {
   }
 
   /**
-   * Returns whether the schedule's cluster does not exist. A misspelled {@code clusterName} must
-   * raise an alert, because it prevents every backup.
+   * Returns whether the schedule names a cluster that does not exist. Such a schedule is exported
+   * too: a misspelled {@code clusterName} prevents every backup, so it must raise an alert.
    */
   private static boolean lacksCluster(Schedule schedule) {
     return schedule.status().conditions().stream()

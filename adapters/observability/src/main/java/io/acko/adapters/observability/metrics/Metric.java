@@ -252,7 +252,10 @@ enum Metric {
   private final String text;
   private final String help;
 
-  /** The other labels, separated by spaces so that the field is immutable. */
+  /**
+   * The label names, apart from {@link #CLUSTER}. They are joined with spaces so that the field has
+   * an immutable type.
+   */
   private final String labels;
 
   /** The Prometheus metric type. */

@@ -62,8 +62,8 @@ public final class ProcessGauges {
   }
 
   /**
-   * Exports the age of each informer cache, which reveals a stalled watch, and its unreadable
-   * objects.
+   * Exports the time since each informer cache was last confirmed to be current, which reveals a
+   * stalled watch. Also exports which cached objects could not be read completely.
    */
   public static void registerWatches(
       PrometheusRegistry registry, WatchAges watches, UnreadableObjects unreadable) {

@@ -69,8 +69,8 @@ final class StatusGauges {
   }
 
   /**
-   * Returns the desired number of pods from the status. Unlike {@code spec.size}, this ignores a
-   * rejected edit and is 0 during hibernation.
+   * Returns the desired number of pods from {@code status.health}, such as 3 for {@code 2/3}.
+   * Unlike {@code spec.size}, this ignores a rejected edit and is 0 during hibernation.
    */
   private static Optional<Integer> desiredPods(ClusterStatus status) {
     Matcher health = READY_OF_DESIRED.matcher(status.health());

@@ -53,7 +53,10 @@ public final class BreakerTransitions {
         .orElse(CircuitBreaker.NEW);
   }
 
-  /** Returns the transitions; none if the status write failed, because the retry repeats them. */
+  /**
+   * Returns the transitions of a reconcile. If the status write failed or conflicted, returns none:
+   * the retry repeats the transitions, and they would be counted twice.
+   */
   public static List<Transition> transitions(ReconcileReport report) {
     boolean notStored =
         report.statusOutcome().filter(StepOutcome.Failed.class::isInstance).isPresent()
@@ -67,6 +70,10 @@ public final class BreakerTransitions {
     return transitions;
   }
 
+  /**
+   * Adds up to two transitions. The state can change when the breaker decides whether to permit the
+   * attempt, and again when the result of the attempt is known.
+   */
   private static void collect(
       ReconcileDecision decision, CircuitBreakerState end, List<Transition> transitions) {
     CircuitBreakerState begin = decision.observed().status().breaker().state();

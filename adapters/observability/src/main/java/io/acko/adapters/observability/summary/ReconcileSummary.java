@@ -82,7 +82,7 @@ public record ReconcileSummary(
     };
   }
 
-  /** Omits the step's content, which may contain secrets. */
+  /** Describes a step and its outcome. Omits the step's content, which may contain secrets. */
   private static String stepText(StepRun run) {
     return verb(run.step()) + " " + run.step().target() + " " + outcomeText(run.outcome());
   }

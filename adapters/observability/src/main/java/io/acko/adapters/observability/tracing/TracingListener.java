@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Exports each reconcile as a span with one child span per port call. Spans contain object names
- * but never object content.
+ * Exports each reconcile as a span. Each call to an adapter, such as a write to Kubernetes, is a
+ * child span. Spans contain object names but never object content.
  */
 public final class TracingListener implements ReconcileListener {
   private static final Logger LOG = LoggerFactory.getLogger(TracingListener.class);

@@ -10,7 +10,9 @@ import java.util.Optional;
  * same test cases run against both the real script and its model.
  */
 public interface AgentServer {
+  /** {@code migrate-max-num-incoming}. Its reserved values are requests to the agent. */
   Setting LIMIT = new Setting(Optional.empty(), MigrationRequest.INCOMING);
+
   Setting THREADS = new Setting(Optional.empty(), MigrationRequest.THREADS);
 
   /** A dynamic parameter. If the namespace is empty, the parameter is in the service context. */
@@ -21,7 +23,13 @@ public interface AgentServer {
     }
   }
 
-  /** The part of the response to {@code statistics} that the agent reads. */
+  /**
+   * The part of the response to {@code statistics} that the agent reads.
+   *
+   * @param size the number of Aerospike nodes in the cluster
+   * @param key the cluster key
+   * @param migrates whether the server has migrations left
+   */
   record Statistics(int size, String key, boolean migrates, Duration uptime) {}
 
   int get(Setting setting);
@@ -32,7 +40,10 @@ public interface AgentServer {
 
   Statistics statistics();
 
-  /** Returns whether {@code cluster-stable} succeeds without ignoring migrations. */
+  /**
+   * Returns whether the info command {@code cluster-stable} succeeds with {@code
+   * ignore-migrations=false}.
+   */
   boolean isStable();
 
   boolean isRunning();

@@ -7,7 +7,7 @@ import io.acko.adapters.simulation.aerospike.server.Server;
 import java.time.Duration;
 import java.util.List;
 
-/** Connects the migration agent and its hook to a server of the mesh. */
+/** Connects the migration agent and its preStop hook to a simulated Aerospike server. */
 final class MeshAgentServer implements AgentServer {
   private static final long POLL_MILLIS = 1_000;
 
@@ -20,7 +20,10 @@ final class MeshAgentServer implements AgentServer {
     this.server = server;
   }
 
-  /** Runs the steps of an agent at the same times as the real script. Skips idle steps. */
+  /**
+   * Runs a step of the agent once a second, like the real script. While the agent is idle, no steps
+   * run until a setting of the server changes.
+   */
   void run(SimulatedMigrationAgent agent) {
     server.onReconfigured(() -> schedule(agent));
   }

@@ -13,6 +13,10 @@ import java.util.Optional;
 /**
  * Simulates one run of a pod's preStop hook, which is the task {@code leave} of {@link
  * MigrationAgent}. The hook requests a hold (a pause of migrations) from the other Aerospike nodes.
+ *
+ * <p>To send the request, the hook sets a node's {@code migrate-max-num-incoming} ({@code LIMIT})
+ * to a reserved value. That node's agent confirms by setting both this limit and {@code
+ * migrate-threads} to 0. The agent refuses by restoring the previous limit.
  */
 public final class PreStopHook {
   /** The time between two calls of {@link #poll}. */
@@ -26,7 +30,7 @@ public final class PreStopHook {
   /**
    * Creates the hook of a pod that is being deleted.
    *
-   * @param maxHold the deadline that the pod reads: zero forbids holds, and empty means no deadline
+   * @param maxHold how long a hold may last: zero forbids holds, and empty means no deadline
    */
   public PreStopHook(AgentServer leaving, List<AgentServer> peers, Optional<Duration> maxHold) {
     this.leaving = leaving;
@@ -53,7 +57,7 @@ public final class PreStopHook {
     return unconfirmed.isEmpty();
   }
 
-  /** The task {@code hold} for one node. */
+  /** Requests the hold from one other node, like the script's task {@code hold}. */
   private final class Peer {
     private final AgentServer server;
     private boolean asked;
@@ -68,6 +72,7 @@ public final class PreStopHook {
       return !server.isRunning() || (asked && server.get(LIMIT) == 0 && server.get(THREADS) == 0);
     }
 
+    /** Sends the request when it is due. If the node has refused it, schedules a retry. */
     void ask() {
       if (asked && server.get(LIMIT) != request) {
         asked = false;

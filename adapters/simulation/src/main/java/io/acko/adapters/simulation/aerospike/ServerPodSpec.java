@@ -53,7 +53,10 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
             .orElse(""));
   }
 
-  /** Any address suffices for validation. The kubelet assigns the real one at startup. */
+  /**
+   * Returns the pod IP. Before the pod has one, returns an arbitrary address, which is enough to
+   * validate the configuration.
+   */
   private String address() {
     return pod.pod().address().isEmpty() ? "10.0.0.0" : pod.pod().address();
   }
@@ -71,11 +74,15 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
         Optional.empty());
   }
 
-  /** A recreated pod has a new MAC address, and so a new default node id. */
+  /**
+   * Returns the default Aerospike node ID. A real server derives it from the MAC address, which
+   * changes when the pod is recreated. The model uses the pod UID for the same effect.
+   */
   private String hardwareId() {
     return "BB9" + "%012X".formatted(pod.uid().text().hashCode() & 0xffff_ffffL);
   }
 
+  /** Returns the server version in the image name, or a default if the name has no version. */
   private String build() {
     Matcher version = VERSION.matcher(server().flatMap(one -> one.text("image")).orElse(""));
     return version.find() ? version.group() : ServerStartParameters.MEASURED_BUILD;
@@ -97,6 +104,7 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
         .findFirst();
   }
 
+  /** Returns the pod's IP address and DNS names. */
   private TreeSet<String> names() {
     String service = pod.label(ObjectNames.INSTANCE_LABEL).orElse("");
     TreeSet<String> names = new TreeSet<>(List.of(pod.pod().address()));
@@ -108,7 +116,10 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
     return names;
   }
 
-  /** PVCs and hostPath volumes outlive the pod; other volumes do not. */
+  /**
+   * Maps the server's paths to volumes. PVCs and hostPath volumes get names that outlive the pod.
+   * Other volumes are named after the pod UID, so a recreated pod finds them empty.
+   */
   VolumeMounts mounts() {
     TreeMap<String, String> names = new TreeMap<>();
     for (JsonObject volume : pod.spec().list("volumes").maps()) {

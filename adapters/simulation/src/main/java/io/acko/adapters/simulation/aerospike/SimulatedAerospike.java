@@ -54,7 +54,10 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private final RandomStream random;
   private final Mesh mesh;
   private final ProjectedFiles files;
+
+  /** The servers by pod UID. */
   private final TreeMap<String, Running> running = new TreeMap<>();
+
   private final List<AgentPod> agentPods = new ArrayList<>();
   private final InProcessAerospikeNodes nodes = new InProcessAerospikeNodes(this::reach);
 
@@ -136,7 +139,11 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     return !waitsForCluster || server(pod.key()).filter(mesh::hasJoined).isPresent();
   }
 
-  /** Returns whether a starting pod reaches the members that it must wait for. */
+  /**
+   * Returns whether a pod may start its server. The ConfigMap can list the members, which are the
+   * pods that hold records. If it does, a pod that is not listed or has lost its data files must
+   * first reach enough of those members.
+   */
   public boolean reachesCluster(StoredObject pod) {
     JsonObject configMap = PodFiles.of(store, pod);
     List<String> members = StartupFiles.members(configMap);
@@ -198,7 +205,10 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         .flatMap(waits -> open.map(found -> found.handler().answerLate(command, now(), waits)));
   }
 
-  /** Returns the response of the server at {@code HOST:PORT} to an init container. */
+  /**
+   * Sends an init container's info command to the server at {@code HOST:PORT}, and returns the
+   * response.
+   */
   public Optional<String> infoAt(String address, String command) {
     String[] parts = address.split(":", 2);
     return reach(
@@ -207,6 +217,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         .map(server -> server.apply(command));
   }
 
+  /** Returns all simulated servers and their storage, advanced to the current time. */
   public Mesh mesh() {
     mesh.advance(now());
     return mesh;
@@ -327,7 +338,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     }
   }
 
-  /** Only a graceful termination flushes the write buffers. */
+  /** Stops a pod's server. The server flushes its write buffers only if the pod is terminating. */
   private void stop(StoredObject pod) {
     Running ended = running.remove(pod.uid().text());
     if (ended != null) {
@@ -335,7 +346,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     }
   }
 
-  /** Returns the operator's ports to these servers. */
+  /** Returns the adapter through which the operator sends info commands to these servers. */
   public InProcessAerospikeNodes nodes() {
     return nodes;
   }

@@ -18,6 +18,9 @@ import java.util.function.Supplier;
  * migrations of one server. The names are the same as in the real script, and {@code
  * MigrationAgentTest} runs the same cases on the script and on this model.
  *
+ * <p>A request arrives as a reserved value of {@code migrate-max-num-incoming}, which this class
+ * calls the limit; see {@link MigrationRequest}.
+ *
  * <p>The model differs from the script in two ways:
  *
  * <ul>
@@ -28,12 +31,17 @@ import java.util.function.Supplier;
  */
 public final class SimulatedMigrationAgent {
   private enum State {
+    /** The server has its own settings. */
     IDLE,
+    /** Migrations run at a higher speed. */
     FAST,
+    /** Migrations are held, and the stopping pod has not left the cluster yet. */
     EXPECTING,
+    /** Migrations are held, and the cluster has fewer than {@code fullSize} nodes. */
     AWAY
   }
 
+  /** A setting that the agent changed from the server's own value to a temporary value. */
   private record Change(Setting setting, int own, int temporary) {}
 
   private final AgentServer server;
@@ -41,8 +49,16 @@ public final class SimulatedMigrationAgent {
   private final List<Change> changes = new ArrayList<>();
   private State state = State.IDLE;
   private Statistics atStateBegin;
+
+  /** The limit to restore when a hold or speed-up ends. */
   private int ownLimit;
+
+  /**
+   * The limit that the agent expects. Any other value is a request or an administrator's change.
+   */
   private int keptLimit;
+
+  /** The number of Aerospike nodes in the complete cluster, from the request for a hold. */
   private int fullSize;
 
   /**
@@ -102,6 +118,7 @@ public final class SimulatedMigrationAgent {
     return server.statistics().uptime().minus(atStateBegin.uptime()).compareTo(time) >= 0;
   }
 
+  /** Keeps a limit that an administrator has set, and ends any speed-up. */
   private void adoptLimit(int limit) {
     ownLimit = limit;
     keptLimit = limit;

@@ -62,7 +62,11 @@ public final class AcknowledgedWrites {
     accounts.remove(key);
   }
 
-  /** Returns whether the history allows a key to have this value; empty for no record. */
+  /**
+   * Returns whether a read of the key may find this value. An untracked key may have any value.
+   *
+   * @param value empty if the read finds no record
+   */
   boolean allows(String key, Optional<String> value) {
     Account account = accounts.get(key);
     return account == null || account.allows(value);

@@ -36,6 +36,7 @@ public final class SimulatedClient {
 
   /**
    * Writes a record with a TTL. Zero means no TTL. Call {@link #forget} before the record expires.
+   * Otherwise an audit reports the record as lost.
    */
   public Write write(String key, String value, long now, Duration ttl) {
     Write outcome =
@@ -86,8 +87,9 @@ public final class SimulatedClient {
   }
 
   /**
-   * Returns the keys for which this node has a value that the client's history allows. Leaves out
-   * the keys that may have been deleted.
+   * Returns the keys for which an Aerospike node has an up-to-date copy. Such a copy has the last
+   * acknowledged value, or the value of a later write whose outcome is in doubt. Leaves out the
+   * keys that may have been deleted.
    */
   public List<String> currentIn(NodeNamespace data) {
     return audit(

@@ -1,8 +1,8 @@
 /**
  * Simulated database clients.
  *
- * <p>No server statistic reveals lost records, so oracles compare the data with the writes that
- * clients saw acknowledged.
+ * <p>No server statistic reveals lost records, so the simulation's checks compare the data with the
+ * writes that clients saw acknowledged.
  */
 @NullMarked
 package io.acko.adapters.simulation.aerospike.client;

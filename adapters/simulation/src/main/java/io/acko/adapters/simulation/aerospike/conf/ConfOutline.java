@@ -11,7 +11,7 @@ final class ConfOutline {
     open.push(new ConfBlock("", ""));
   }
 
-  /** Tolerates unbalanced braces. */
+  /** Returns the root block. Missing and extra closing braces are tolerated. */
   static ConfBlock read(String text) {
     ConfOutline outline = new ConfOutline();
     text.lines().forEach(outline::take);

@@ -10,8 +10,8 @@ import java.util.StringTokenizer;
 import java.util.TreeSet;
 
 /**
- * Parses a configuration like server 8.1.2: at most four words per line, stopping at the first
- * error.
+ * Parses {@code aerospike.conf} like server 8.1.2. It reads only the first four words of each line,
+ * and stops at the first error.
  */
 final class ConfReader {
   private static final int MOST_WORDS = 4;
@@ -21,8 +21,13 @@ final class ConfReader {
       Set.of("/security", "/xdr", "network/tls", "namespace/index-type", "namespace/sindex-type");
 
   private final HostEnvironment host;
+
+  /** The blocks whose closing brace has not been read yet, innermost first. */
   private final Deque<ConfBlock> open = new ArrayDeque<>();
+
+  /** The context of each open block, such as {@code network.heartbeat}. */
   private final Deque<String> contexts = new ArrayDeque<>();
+
   private int line;
 
   private ConfReader(HostEnvironment host) {

@@ -30,7 +30,7 @@ public final class KeyValues {
     values.putAll(other.values);
   }
 
-  /** Loads {@code key=value} lines from a class path resource. */
+  /** Loads {@code key=value} lines from a resource in the package of the class {@code beside}. */
   public static KeyValues measured(Class<?> beside, String resource) {
     KeyValues list = new KeyValues();
     try (InputStream in = beside.getResourceAsStream(resource)) {

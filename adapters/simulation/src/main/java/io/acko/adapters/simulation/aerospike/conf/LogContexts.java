@@ -22,6 +22,7 @@ public final class LogContexts {
 
   private LogContexts() {}
 
+  /** Returns whether the words start with a context and a level, such as {@code any info}. */
   static boolean accepts(List<String> words) {
     return words.size() > 1
         && isContext(words.getFirst())

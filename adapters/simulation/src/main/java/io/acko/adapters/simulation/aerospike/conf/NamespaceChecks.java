@@ -58,8 +58,9 @@ final class NamespaceChecks {
   }
 
   /**
-   * Checks the storage limit: the total storage divided by twice the replication factor must not
-   * exceed 640 GiB. With a replication factor of 2, for example, the limit is 2,560 GiB.
+   * Checks the storage limit of Community Edition. The storage of each namespace is divided by
+   * twice its replication factor, and the sum must not exceed 640 GiB. With a replication factor of
+   * 2, for example, this allows 2,560 GiB of storage.
    */
   static void limit(List<ConfBlock> namespaces) throws ConfRejectedException {
     BigInteger sum = BigInteger.ZERO;
@@ -80,7 +81,10 @@ final class NamespaceChecks {
     return engine.value(entry).flatMap(ConfNumbers::size).orElse(BigInteger.ZERO);
   }
 
-  /** Storage is opened last, and a missing file or device aborts the process. */
+  /**
+   * Checks that the storage can be opened. The server aborts if a device is missing or is a regular
+   * file, or if the directory of a data file is missing.
+   */
   static void openStorage(List<ConfBlock> namespaces, HostEnvironment host)
       throws ConfRejectedException {
     for (ConfBlock namespace : namespaces) {

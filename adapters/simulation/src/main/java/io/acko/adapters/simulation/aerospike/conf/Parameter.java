@@ -30,6 +30,7 @@ public record Parameter(
   public enum Type {
     BOOL,
     INT,
+    /** A power of two. */
     POWER,
     DURATION,
     HEX,
@@ -37,15 +38,17 @@ public record Parameter(
     PORT,
     TEXT,
     ADDRESS,
+    /** A host and a port. */
     SEED,
+    /** A logging context and its level. */
     CONTEXT
   }
 
-  /** Whether the parameter is dynamic. */
+  /** Whether the parameter is dynamic, which means that {@code set-config} can change it. */
   public enum Change {
     YES,
     NO,
-    /** Dynamic only if the memory namespace has storage backing. */
+    /** Dynamic only if the in-memory namespace also stores its data in files or on devices. */
     BACKING,
     /** Available only through set-config. */
     ONLY_DYNAMIC

@@ -13,7 +13,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The parameters that server 8.1.2 accepts, independent of the operator's table. */
+/**
+ * The parameters that server 8.1.2 accepts. The operator has its own table of parameters, which the
+ * simulated server deliberately does not use.
+ */
 public final class ParameterTable {
   /** The table for server 8.1.2. */
   public static final ParameterTable MEASURED = new ParameterTable();
@@ -27,6 +30,7 @@ public final class ParameterTable {
       parameters.put(key(parameter.context(), parameter.name()), parameter);
     }
     for (String line : lines("obsolete.txt")) {
+      // The columns are the context, the name and the hint.
       String[] cells = line.split("\\|", -1);
       obsolete.put(key(cells[0], cells[1]), cells[2]);
     }
@@ -51,6 +55,10 @@ public final class ParameterTable {
     return context + "/" + name;
   }
 
+  /**
+   * Parses a row of {@code parameters.txt}. Its columns are the fields of {@link Parameter}, in
+   * order.
+   */
   private static Parameter parameter(String[] cells) {
     return new Parameter(
         cells[0],

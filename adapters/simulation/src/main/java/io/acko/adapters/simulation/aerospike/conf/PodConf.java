@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  * Substitutes a pod's values for the placeholders in the configuration, like the init container.
  *
  * @param advertisedAddresses the pod's advertised-addresses annotation
- * @param pairedIds the value of {@code PairedNodeIds.VARIABLE}; empty without pairs
+ * @param pairedIds the Aerospike node IDs of the rack's pods by ordinal, separated by spaces; empty
+ *     unless replicas are placed across racks (see {@code PairedNodeIds})
  */
 public record PodConf(
     String pod, String address, String node, String advertisedAddresses, String pairedIds) {
@@ -76,7 +77,10 @@ public record PodConf(
     return ADDRESS_PLACEHOLDER.matcher(filledIn(text)).find();
   }
 
-  /** If the pod name has an unexpected suffix, the placeholder stays and the server rejects it. */
+  /**
+   * Returns the pod's Aerospike node ID. If the pod name does not end in {@code -RACK-ORDINAL},
+   * returns the placeholder, which the server then rejects.
+   */
   private String nodeId() {
     Matcher numbers = RACK_AND_ORDINAL.matcher(pod);
     if (!numbers.find()) {
@@ -90,6 +94,17 @@ public record PodConf(
         .orElse(new AerospikeNodeId(Integer.parseInt(numbers.group(1)), ordinal).text());
   }
 
+  /**
+   * Returns this pod's {@code min-cluster-size}, which is normally {@code current}, the value in
+   * the ConfigMap. The ConfigMap also lists the members (the pods that hold records), and how many
+   * of them are required to run. There are two exceptions:
+   *
+   * <ul>
+   *   <li>A pod that is not a member counts toward the cluster size but lacks the records. It adds
+   *       1 if {@code current} equals the required number.
+   *   <li>If one member is required and {@code current} is 2, a member has every record and uses 1.
+   * </ul>
+   */
   private int ownMinimum(int current, JsonObject configMap) {
     int required = StartupFiles.number(configMap, StartupFiles.REQUIRED_MEMBERS).orElse(0);
     if (!StartupFiles.members(configMap).contains(pod)) {

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A server's runtime configuration: defaults, then the file, then set-config changes. */
+/**
+ * A server's current configuration. The configuration file overrides the defaults, and {@code
+ * set-config} commands override both.
+ */
 public final class RuntimeSettings {
   private static final KeyValues SERVICE =
       KeyValues.measured(RuntimeSettings.class, "service-config.txt");
@@ -70,7 +73,10 @@ public final class RuntimeSettings {
         || (ADDRESSES.contains(name) && conf.network(section).values(name).isEmpty());
   }
 
-  /** One thread per CPU, or five with device storage. */
+  /**
+   * Sets the default thread counts to one per CPU. If a namespace uses device storage, {@code
+   * service-threads} is five per CPU.
+   */
   private void threads(ServerConf conf, int cpus) {
     boolean waits = conf.namespaces().stream().anyMatch(ServerConf::isDevice);
     service
@@ -158,7 +164,10 @@ public final class RuntimeSettings {
         .orElse(entry.value());
   }
 
-  /** Formats a value like the server: bytes, seconds and lower-case booleans. */
+  /**
+   * Formats a value as the server reports it: sizes in bytes, durations in seconds, and booleans in
+   * lower case.
+   */
   public static String plain(Parameter parameter, String value) {
     return switch (parameter.type()) {
       case INT, POWER, PORT -> ConfNumbers.size(value).map(Object::toString).orElse(value);

@@ -40,6 +40,7 @@ final class StartupChecks {
     bind();
   }
 
+  /** Checks that the directory of each log file exists. */
   private void sinks() throws ConfRejectedException {
     for (ConfBlock file : root.block("logging").all("file")) {
       int slash = file.name().lastIndexOf('/');

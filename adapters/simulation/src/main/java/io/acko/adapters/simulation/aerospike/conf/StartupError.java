@@ -14,7 +14,10 @@ public record StartupError(String text, int exitCode) {
   private static final String NOT_ERASED =
       ": not an Aerospike device but not erased - check config or erase device";
 
-  /** The exit code of a simulated container. The operator does not distinguish an abort. */
+  /**
+   * The exit code that a simulated container reports for every startup error. One code is enough,
+   * because the operator treats an abort like any other startup error.
+   */
   public static final int IN_A_CONTAINER = 1;
 
   /** Returns what the start script of a pod reports for the error. */

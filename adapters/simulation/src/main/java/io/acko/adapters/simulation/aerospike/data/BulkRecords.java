@@ -24,6 +24,8 @@ public final class BulkRecords {
   private final Profile profile;
   private final Map<String, Map<NodeId, Integer>> placements = new TreeMap<>();
   private long evicted;
+
+  /** The dead records per partition that a cold start has loaded again; see {@link #dead}. */
   private long returned;
 
   /**
@@ -31,7 +33,7 @@ public final class BulkRecords {
    *
    * @param permanent the records without a TTL
    * @param dead the records of an earlier eviction that are still on disk
-   * @param firstExpiration must be after the end of the run
+   * @param firstExpiration when the first TTL ends; must be after the end of the run
    * @param coldStart how long a server needs to load its part from disk
    */
   public record Profile(
@@ -74,7 +76,8 @@ public final class BulkRecords {
 
   /**
    * Returns the eviction cutoff, in milliseconds, that evicts a share of the remaining records with
-   * a TTL. For example, 5 thousandths evict 0.5% of these records.
+   * a TTL. For example, 5 thousandths evict 0.5% of these records. The cutoff is a time, and the
+   * records that would expire by then are evicted.
    */
   public long cutoffFor(long thousandths) {
     long records = evicted + Math.ceilDiv((profile.expiring() - evicted) * thousandths, 1_000);

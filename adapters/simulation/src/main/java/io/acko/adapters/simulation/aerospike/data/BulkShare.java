@@ -3,7 +3,12 @@ package io.acko.adapters.simulation.aerospike.data;
 import java.util.List;
 import java.util.Objects;
 
-/** One node's part of the {@link BulkRecords}. It changes in step with the migrations. */
+/**
+ * One Aerospike node's part of the {@link BulkRecords}, which are counted but not stored. After a
+ * rebalance, the count moves toward its new value as the migrations progress.
+ *
+ * <p>A dead record is one that was evicted before the simulation began and is still on disk.
+ */
 public final class BulkShare {
   private final NodeNamespace owner;
   private BulkRecords bulk = BulkRecords.none();
@@ -12,6 +17,8 @@ public final class BulkShare {
   private int masterPartitions;
   private int partitionsWithDead;
   private long evictedEarlier;
+
+  /** Whether the cold start loaded the dead records as live records. */
   private boolean loadedDead;
 
   BulkShare(NodeNamespace owner) {
@@ -30,7 +37,7 @@ public final class BulkShare {
     owner.buildTtlHistogram();
   }
 
-  /** Lets a server that starts receive its part by migrations. */
+  /** Prepares a starting server, which then receives its part of the records by migrations. */
   public void join(BulkRecords records) {
     bulk = records;
   }
@@ -75,6 +82,11 @@ public final class BulkShare {
     bulk.evict(cutoffMillis);
   }
 
+  /**
+   * Loads the records that the previous server process left on disk.
+   *
+   * @param cutoffMillis the eviction cutoff; with 0 there is none, and the dead records reappear
+   */
   void coldStart(BulkShare left, long cutoffMillis) {
     bulk = left.bulk;
     loadedDead = cutoffMillis == 0 && left.dead() > 0;
@@ -83,11 +95,15 @@ public final class BulkShare {
     evict(cutoffMillis);
   }
 
-  /** Keeps what the migrations have moved so far. Call it on all members before {@link #assign}. */
+  /**
+   * Saves the current record count as the starting point of a new rebalance. Call it on all members
+   * before {@link #assign}.
+   */
   void interrupt() {
     recordsAtRebalance = records();
   }
 
+  /** Computes how many partitions this node will hold after the migrations. */
   void assign(PartitionTable table) {
     if (bulk.live() == 0) {
       return;

@@ -10,10 +10,12 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Client reads, writes and deletes through one node.
+ * Simulates the reads, writes and deletes that a client sends to one Aerospike node.
  *
- * <p>The node forwards to the acting master, which resolves duplicates, writes to every replica and
- * then acknowledges.
+ * <p>The node forwards each request to the partition's current (acting) master. During migrations,
+ * other nodes may have a different version of the record, so the master first selects the winning
+ * version. This is called duplicate resolution. For a write, the master then updates every replica
+ * and acknowledges.
  */
 public final class DataPath {
   /** Separates the set from the key in a record name. */
@@ -26,6 +28,7 @@ public final class DataPath {
   /**
    * Creates a connection.
    *
+   * @param asked the node that the client is connected to
    * @param masterCommits whether to acknowledge without waiting for replicas
    * @param opened the current time in milliseconds
    */
@@ -46,7 +49,8 @@ public final class DataPath {
   }
 
   /**
-   * Writes a record that expires; never if {@code ttl} is zero. A TTL needs {@code nsup-period}.
+   * Writes a record with a TTL. Zero means that the record never expires. Any other TTL is rejected
+   * if the namespace's {@code nsup-period} is 0.
    */
   public Write write(String set, String key, String value, long now, Duration ttl) {
     return onMaster(set, key, partition -> write(partition, set, key, value, now, ttl));

@@ -15,8 +15,9 @@ public final class Digest160 {
   private static final byte STRING = 3;
 
   /**
-   * A cache, because oracles read the same few keys after every change. A slot keeps the last key
-   * that used it. The entries are immutable, so concurrent runs need no lock.
+   * Caches the partition of each key, because the simulation's checks read the same few keys after
+   * every change. A slot keeps the last key that used it. The entries are immutable, so concurrent
+   * runs need no lock.
    */
   private static final @Nullable Placement[] RECENT = new Placement[1 << 14];
 

@@ -2,7 +2,13 @@ package io.acko.adapters.simulation.aerospike.data;
 
 import java.util.Comparator;
 
-/** The transfer of one partition between two nodes. Migrations sort in the order of sending. */
+/**
+ * The transfer of one partition between two nodes. Migrations sort in the order of sending.
+ *
+ * @param lead whether it was queued at the rebalance, without waiting for another migration
+ * @param order the {@code migrate-order} of the namespace; lower values are sent first
+ * @param records the sender's number of records in the partition when the migration was queued
+ */
 record Migration(
     Partition partition,
     NodeNamespace from,

@@ -1,6 +1,9 @@
 package io.acko.adapters.simulation.aerospike.data;
 
-/** The {@code migrate_*} statistics of a namespace on one node, reset at each rebalance. */
+/**
+ * The {@code migrate_*} statistics of a namespace on one Aerospike node. Each rebalance resets
+ * them, except for the two record counts.
+ */
 public final class MigrationCounters {
   int sendInitial;
   int sendRemaining;
@@ -57,6 +60,7 @@ public final class MigrationCounters {
     return sendRemaining;
   }
 
+  /** Returns how many outgoing migrations are queued or running. */
   public int sendLead() {
     return sendLead;
   }
@@ -77,10 +81,12 @@ public final class MigrationCounters {
     return receiveActive;
   }
 
+  /** Returns how many notifications about finished partitions this node has yet to send. */
   public int signals() {
     return signals;
   }
 
+  /** Returns how many partitions were created empty because no node had them. */
   public int fresh() {
     return fresh;
   }

@@ -16,7 +16,9 @@ public interface MigrationNode {
   /** Returns the statistics interval that contains {@code now}, given in milliseconds. */
   long tick(long now);
 
-  /** Returns the node's skewed clock at {@code now}, in milliseconds. */
+  /**
+   * Returns what the node's own clock, which may be wrong, shows at {@code now}, in milliseconds.
+   */
   long clock(long now);
 
   /** Returns a numeric namespace parameter. */

@@ -3,8 +3,8 @@ package io.acko.adapters.simulation.aerospike.data;
 /**
  * The speed of migrations.
  *
- * <p>Measured on 8.1.2 with one thread: 1,421 empty partitions take 1.2 to 2.2 s, or about 34 s
- * with 10,000 small records.
+ * <p>The speed was measured on server 8.1.2, by migrating 1,421 partitions with one thread. Without
+ * records, this took 1.2 to 2.2 s. With 10,000 small records, it took about 34 s.
  *
  * @param microsPerPartition the cost of an empty partition
  * @param microsPerRecord the cost per record, excluding {@code migrate-sleep}
@@ -13,7 +13,8 @@ public record MigrationRate(long microsPerPartition, long microsPerRecord) {
   private static final int REAL_PARTITIONS = 4096;
 
   /**
-   * Returns the measured rate, scaled so that the total time is independent of the partition count.
+   * Returns the measured rate for a simulation with this many partitions. If there are fewer than
+   * the real 4,096, each partition takes longer, so that the total time stays the same.
    */
   public static MigrationRate measured(int partitions) {
     return new MigrationRate(1_000L * REAL_PARTITIONS / partitions, 2_000);

@@ -6,10 +6,19 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Runs the migrations of one rebalance until they finish or the cluster key changes. */
+/**
+ * Runs the migrations of one rebalance until they finish or the cluster key changes.
+ *
+ * <p>Each partition migrates in two stages. First its final master, the node that is the master
+ * after the rebalance, receives the records that it lacks. That node then fills the other replicas.
+ */
 public final class Migrator {
+  /** Milliseconds until a sender retries when the receiver is busy. */
   private static final long AGAIN = 1_000;
+
+  /** Milliseconds from the last migration of a partition until all nodes know that it has ended. */
   private static final long SIGNAL = 3;
+
   private static final long MICROS = 1_000;
 
   private final TimerQueue time;
@@ -19,11 +28,15 @@ public final class Migrator {
   private final List<PartitionTable> ownTables = new ArrayList<>();
   private boolean stopped;
 
-  /** The outgoing migrations of one node. */
+  /** The queue of one node's outgoing migrations, and its numbers of running migrations. */
   private static final class Sender {
     private final TreeSet<Migration> ready = new TreeSet<>();
     private int sending;
     private int receiving;
+
+    /**
+     * The remainder below one millisecond, which is added to the duration of the next migration.
+     */
     private long carriedMicros;
   }
 
@@ -33,7 +46,7 @@ public final class Migrator {
     this.key = key;
   }
 
-  /** Queues all migrations and starts one sender per thread. */
+  /** Queues the migrations. Each node starts as many as it has migration threads. */
   public void begin(Collection<PartitionTable> tables) {
     ownTables.addAll(tables);
     for (PartitionTable table : tables) {
@@ -99,12 +112,16 @@ public final class Migrator {
     master.counters().signals += partition.witnesses();
   }
 
+  /** Adds a migration that is ready to start to the queue of its sender. */
   private void lead(Migration migration) {
     migration.from().counters().sendLead++;
     handler(migration.from().node().id()).ready.add(migration);
   }
 
-  /** If the receiver is at its limit, the sender waits. */
+  /**
+   * Starts a migration. Retries later if the receiver lacks storage for it, or has reached {@code
+   * migrate-max-num-incoming}.
+   */
   private void offer(Migration migration) {
     if (stopped || !takesPart(migration.from()) || !takesPart(migration.to())) {
       return;
@@ -163,6 +180,9 @@ public final class Migrator {
     resume(to.node().id());
   }
 
+  /**
+   * Handles a finished migration to the final master. After the last one, queues the second stage.
+   */
   private void received(Partition partition, NodeNamespace from) {
     NodeNamespace master = partition.finalMaster();
     partition.awaited().remove(from);
@@ -176,6 +196,7 @@ public final class Migrator {
     }
   }
 
+  /** Moves the master role from the node that has served clients so far to the final master. */
   private static void handOver(Partition partition, NodeNamespace from, NodeNamespace master) {
     partition.working(master);
     partition.duplicates().remove(master);

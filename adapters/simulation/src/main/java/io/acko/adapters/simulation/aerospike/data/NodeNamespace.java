@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One namespace on one node: its partition replicas, counters and partition map. */
+/** One namespace on one Aerospike node: its partition replicas, counters and partition map. */
 public final class NodeNamespace {
   private final MigrationNode node;
   private final String namespace;
@@ -26,8 +26,9 @@ public final class NodeNamespace {
   private Optional<TtlHistogram> ttlHistogram = Optional.empty();
 
   /**
-   * The truncation marks that this process has received, by set; the empty name is the namespace.
-   * Community Edition ignores the marks that it finds in its system metadata at startup.
+   * The truncation marks that this process has received, by set name. A mark is a time, and older
+   * records count as truncated. The empty name stands for the whole namespace. Community Edition
+   * ignores the marks that it finds in its system metadata at startup.
    */
   private final TreeMap<String, Long> truncationMarks = new TreeMap<>();
 
@@ -45,9 +46,10 @@ public final class NodeNamespace {
 
   /**
    * Loads the data of a previous process, including deleted and truncated records, because every
-   * start of Community Edition is a cold start. The loaded partition versions are no longer
-   * trusted.
+   * start of Community Edition is a cold start. The loaded replicas are marked as possibly
+   * incomplete.
    *
+   * @param left the data that the previous process left
    * @param evictionCutoff records that expire by this time are skipped, whenever they were written
    */
   public static NodeNamespace reloaded(
@@ -93,12 +95,12 @@ public final class NodeNamespace {
     return evicted + bulk.evicted();
   }
 
-  /** Returns the number of local copies that had no TTL at the last count; 0 before the first. */
+  /** Returns the result of the last {@link #countNonExpirable}; 0 if it has not run yet. */
   public long nonExpirable() {
     return nonExpirable;
   }
 
-  /** Counts the records without a TTL, as an nsup cycle does. */
+  /** Counts the local records without a TTL, as the server's namespace supervisor (nsup) does. */
   public void countNonExpirable() {
     nonExpirable = withoutTtl();
   }
@@ -139,9 +141,9 @@ public final class NodeNamespace {
   }
 
   /**
-   * Returns the maximum number of records that lie in fragmented blocks. A cold start does not
-   * remove the fragmentation. Additional records arrive by migration and fill new blocks. They are
-   * also the first records to leave the node.
+   * Returns how many records the node had at the last {@link #fragment}, even if a cold start has
+   * happened since. At most this many records lie in fragmented blocks. The model assumes that any
+   * further records arrived by migration, fill new blocks, and leave the node first.
    */
   public long overwritten() {
     return overwritten;
@@ -213,7 +215,11 @@ public final class NodeNamespace {
     }
   }
 
-  /** Returns the mark in effect for a set, or for the namespace if the set is empty; 0 for none. */
+  /**
+   * Returns the truncation mark of a set, or 0 if there is none.
+   *
+   * @param set the name of the set; empty for the mark of the whole namespace
+   */
   public long truncationMark(String set) {
     return truncationMarks.getOrDefault(set, 0L);
   }
@@ -238,7 +244,7 @@ public final class NodeNamespace {
   }
 
   /**
-   * Returns the partition map, or null before the first rebalance and after a long orphan state.
+   * Returns the partition map; null before the first rebalance and after {@link #dropPartitionMap}.
    */
   public @Nullable PartitionTable partitionTable() {
     return partitionTable;
@@ -264,12 +270,13 @@ public final class NodeNamespace {
     return version == null ? "0.0.---" : version.toString();
   }
 
+  /** Switches to the partition map of a new rebalance. */
   void settle(PartitionTable next) {
     partitionTable = next;
     bulk.assign(next);
   }
 
-  /** Discards the partition map after a long orphan state. */
+  /** Discards the partition map when the node has been outside any cluster for a long time. */
   public void dropPartitionMap() {
     partitionTable = null;
     markIncomplete();

@@ -3,7 +3,13 @@ package io.acko.adapters.simulation.aerospike.data;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The state of one partition between two rebalances. */
+/**
+ * The state of one partition between two rebalances.
+ *
+ * <p>The final master is the Aerospike node that is the master once migrations have ended. Until it
+ * has the records, another node can serve the clients as the acting master. Migrations first go to
+ * the final master, and from there to the other replicas.
+ */
 final class Partition {
   private final int id;
   private final List<NodeNamespace> sequence;
@@ -25,11 +31,12 @@ final class Partition {
     return id;
   }
 
+  /** Returns all nodes in the order of {@link Placement#sequence}. */
   List<NodeNamespace> sequence() {
     return sequence;
   }
 
-  /** Returns the final master and replicas. */
+  /** Returns the nodes that hold the partition once migrations have ended, final master first. */
   List<NodeNamespace> places() {
     return sequence.subList(0, replicas);
   }
@@ -38,6 +45,7 @@ final class Partition {
     return sequence.getFirst();
   }
 
+  /** Returns the acting master. */
   NodeNamespace working() {
     return working;
   }
@@ -61,6 +69,7 @@ final class Partition {
     return filling;
   }
 
+  /** Returns how many other nodes the final master notifies when the migrations have ended. */
   int witnesses() {
     return witnesses;
   }
@@ -81,7 +90,12 @@ final class Partition {
     return nodeNamespace.copy(id);
   }
 
-  /** Returns whether the client partition map lists this node for this replica index. */
+  /**
+   * Returns whether the partition map for clients lists this node for a replica. While a replica
+   * still waits for a migration, the acting master is listed in its place.
+   *
+   * @param copy the replica index; 0 is the master
+   */
   boolean isShown(NodeNamespace nodeNamespace, int copy) {
     if (nodeNamespace == working) {
       return copy == 0 || places().get(copy) == nodeNamespace || isReceiving(places().get(copy));

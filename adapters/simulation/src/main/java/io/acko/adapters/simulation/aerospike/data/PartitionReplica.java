@@ -32,6 +32,7 @@ final class PartitionReplica {
     return records.size();
   }
 
+  /** Adds the number of records in each Aerospike set to {@code sizes}. */
   void countSets(Map<String, Integer> sizes) {
     for (StoredRecord record : records.values()) {
       if (!record.set().isEmpty()) {
@@ -78,11 +79,20 @@ final class PartitionReplica {
     return records.values().stream();
   }
 
-  /** Rebuilds the primary index from everything on the device. */
+  /**
+   * Rebuilds the primary index from everything on the device. Removed records therefore reappear.
+   */
   void coldStart() {
     new TreeMap<>(removed).forEach(this::put);
   }
 
+  /**
+   * Copies the records of another replica, as a migration does. If both replicas have a record, the
+   * winner of the conflict resolution is kept.
+   *
+   * @param latestWins whether conflicts are resolved by last-update time instead of generation
+   * @param rejected selects the records that are not copied
+   */
   void takeOver(PartitionReplica other, boolean latestWins, Predicate<StoredRecord> rejected) {
     other.records.forEach(
         (key, theirs) -> {
@@ -93,7 +103,7 @@ final class PartitionReplica {
         });
   }
 
-  /** A cold start ignores the records of a dropped partition. */
+  /** Discards the replica. Unlike deleted records, its records do not reappear at a cold start. */
   void drop() {
     removed.clear();
     version = null;

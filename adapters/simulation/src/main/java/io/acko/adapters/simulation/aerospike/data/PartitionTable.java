@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-/** The partition assignment of one namespace after a rebalance. */
+/** Records which Aerospike nodes hold each partition of one namespace after a rebalance. */
 public final class PartitionTable {
   private final List<NodeNamespace> members;
   private final int replicas;
@@ -17,10 +17,12 @@ public final class PartitionTable {
   }
 
   /**
-   * Computes the assignment.
+   * Performs a rebalance: assigns the partitions, plans their migrations, and gives the new table
+   * to every member.
    *
    * @param members the nodes that have the namespace
    * @param configured their common replication factor
+   * @param key the new cluster key
    */
   public static PartitionTable divide(
       Placement placement, List<NodeNamespace> members, int configured, long key) {
@@ -68,19 +70,24 @@ public final class PartitionTable {
     return partitions;
   }
 
-  /** Returns a partition's final nodes, master first. */
+  /** Returns the nodes that hold a partition once its migrations have ended, master first. */
   public List<NodeId> places(int partition) {
     return partition(partition).places().stream()
         .map(nodeNamespace -> nodeNamespace.node().id())
         .toList();
   }
 
-  /** Returns a partition's acting master. */
+  /** Returns the node that currently serves a partition as its master (the acting master). */
   public NodeId working(int partition) {
     return partition(partition).working().node().id();
   }
 
-  /** Returns a node's ownership bitmap for one replica index, most significant bit first. */
+  /**
+   * Returns the partitions that a node reports to clients as its own. The result is a Base64 bitmap
+   * with one bit per partition, most significant bit first.
+   *
+   * @param copy the replica index: 0 for the master, 1 for the next replica, and so on
+   */
   public String bitmap(NodeNamespace nodeNamespace, int copy) {
     byte[] bits = new byte[(partitions.size() + 7) / 8];
     for (Partition partition : partitions) {

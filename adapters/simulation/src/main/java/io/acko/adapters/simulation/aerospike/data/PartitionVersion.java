@@ -3,7 +3,8 @@ package io.acko.adapters.simulation.aerospike.data;
 import java.util.Locale;
 
 /**
- * The version of a partition replica, as in server 8.1.2.
+ * Describes the history of a partition replica and whether it is complete, as in server 8.1.2. A
+ * rebalance compares these versions to decide which migrations are needed.
  *
  * @param key the cluster key of its last rebalance
  * @param family a number shared by replicas with the same history, or 15 if the history is unique
@@ -14,7 +15,10 @@ public record PartitionVersion(
     long key, int family, boolean master, boolean subset, boolean evade) {
   static final int UNIQUE = 15;
 
-  /** Returns the version after a restart or a long orphan state. */
+  /**
+   * Returns this version, marked as possibly lacking records and as no longer the master. This
+   * applies after a node has restarted, or has been outside any cluster for a long time.
+   */
   PartitionVersion asIncomplete() {
     return new PartitionVersion(key, family, false, true, evade);
   }
@@ -23,11 +27,12 @@ public record PartitionVersion(
     return !subset && !evade;
   }
 
+  /** Returns whether both replicas have the same history. */
   boolean isKin(PartitionVersion other) {
     return key == other.key && family == other.family && family != UNIQUE;
   }
 
-  /** Ranks candidates for acting master when no replica is a master. */
+  /** Ranks candidates for acting master when no replica is a master. The highest rank wins. */
   int rank() {
     return (evade ? 0 : 2) + (subset ? 0 : 1);
   }

@@ -4,10 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The versions of a partition before a rebalance, in node sequence order. */
+/**
+ * Compares the replicas of one partition at the start of a rebalance, to find out which migrations
+ * are needed. The methods identify an Aerospike node by its index in {@code before}.
+ *
+ * @param before the version on each node, in the order of {@link Placement#sequence}; null for a
+ *     node that does not have the partition
+ */
 record PartitionVersions(List<@Nullable PartitionVersion> before) {
 
-  /** Returns the index of the acting master, or -1 if no node has the partition. */
+  /**
+   * Returns the index of the acting master, which serves clients when the migrations begin. Returns
+   * -1 if no node has the partition.
+   */
   int workingMaster() {
     for (int n = 0; n < before.size(); n++) {
       PartitionVersion version = before.get(n);
@@ -27,6 +36,7 @@ record PartitionVersions(List<@Nullable PartitionVersion> before) {
     return best;
   }
 
+  /** Returns the index of the first full replica that has the same history as the master. */
   private int firstFullKin(PartitionVersion master) {
     for (int n = 0; n < before.size(); n++) {
       PartitionVersion version = before.get(n);
@@ -81,6 +91,10 @@ record PartitionVersions(List<@Nullable PartitionVersion> before) {
   /**
    * Returns the replicas that must receive a migration: all replicas if the versions diverge, and
    * otherwise the replicas without a full copy.
+   *
+   * @param working the index of the acting master
+   * @param differing whether the versions diverge, which means that there are {@link #duplicates}
+   * @param places the number of replicas, including the master
    */
   List<Integer> immigrators(int working, boolean differing, int places) {
     List<Integer> found = new ArrayList<>();

@@ -9,8 +9,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The node sequence of each partition, verified against real 8.1.2 clusters of four and eight
- * nodes.
+ * Decides which Aerospike nodes hold each partition. For each partition, a hash puts all nodes in
+ * an order, called the node sequence. The first node becomes the master, and the next nodes hold
+ * the other replicas.
+ *
+ * <p>The results were verified against real 8.1.2 clusters of four and eight nodes.
  */
 public final class Placement {
   private static final long OFFSET_BASIS = 0xcbf29ce484222325L;
@@ -18,6 +21,8 @@ public final class Placement {
   private static final int LONG_BYTES = 8;
   private static final int INT_BYTES = 4;
   private static final int SAMPLE = 1024;
+
+  /** The three lowest bits of a sort key, which hold the node's index in {@code succession}. */
   private static final long INDEX_BITS = 7;
 
   private final List<NodeId> succession;
@@ -31,12 +36,12 @@ public final class Placement {
     }
   }
 
-  /** Returns the members by descending node id, so the principal is first. */
+  /** Returns the nodes by descending ID. The first is the principal, which leads the cluster. */
   public List<NodeId> succession() {
     return succession;
   }
 
-  /** Returns a partition's node sequence, final master first. */
+  /** Returns the node sequence of a partition. The first node is the master once migrations end. */
   public List<NodeId> sequence(int partition) {
     long hash = fnv(partition, INT_BYTES);
     long[] order = new long[nodeHashes.length];
@@ -52,7 +57,10 @@ public final class Placement {
 
   /**
    * Returns the partition count of the fullest node divided by the mean, such as 1.5 for 50% above
-   * the mean. Returns 1 unless two node IDs are paired, which means that they have the same hash.
+   * the mean.
+   *
+   * <p>The ratio is computed only if two node IDs have the same hash, like the IDs from {@code
+   * PairedNodeIds}. Otherwise the distribution counts as even, and the result is 1.
    */
   public double imbalance(int replicas) {
     if (Arrays.stream(nodeHashes).distinct().count() == nodeHashes.length) {
@@ -65,7 +73,7 @@ public final class Placement {
         / Math.min(replicas, nodeHashes.length);
   }
 
-  /** Returns how many of the first partitions each node holds. */
+  /** Returns how many of the partitions 0 to {@code partitions - 1} each node holds. */
   public Map<NodeId, Integer> held(int partitions, int replicas) {
     Map<NodeId, Integer> held = new TreeMap<>();
     for (int partition = 0; partition < partitions; partition++) {
