@@ -3,8 +3,10 @@ package io.acko.adapters.testkit.bench;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -103,7 +105,11 @@ public final class Benchmark {
       BenchmarkEnvironment environment, MeasuredOperator operator) {
     List<OperationMeasurement> jobs = new ArrayList<>();
     jobs.add(job(environment, operator, "create three nodes", one(SIZE, "a")));
+    Set<String> firstPods = environment.podUids();
     jobs.add(job(environment, operator, "restart three nodes", one(SIZE, "b")));
+    if (!Collections.disjoint(firstPods, environment.podUids())) {
+      throw new IllegalStateException("the measured restart did not replace every pod");
+    }
     if (full) {
       jobs.add(job(environment, operator, "scale from three to four", one(SIZE + 1, "b")));
       jobs.add(job(environment, operator, "scale from four to three", one(SIZE, "b")));

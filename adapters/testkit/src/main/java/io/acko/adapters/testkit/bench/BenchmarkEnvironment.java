@@ -27,9 +27,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /** A temporary namespace with simulated Kubernetes and Aerospike nodes on a real API server. */
 public final class BenchmarkEnvironment implements AutoCloseable {
@@ -146,6 +148,12 @@ public final class BenchmarkEnvironment implements AutoCloseable {
   /** Applies a cluster in the benchmark's namespace. */
   public void apply(String yaml) {
     Clusters.apply(client, namespace, yaml);
+  }
+
+  Set<String> podUids() {
+    return client.pods().inNamespace(namespace).list().getItems().stream()
+        .map(pod -> pod.getMetadata().getUid())
+        .collect(Collectors.toSet());
   }
 
   /** Deletes all clusters and waits until their pods are gone. */

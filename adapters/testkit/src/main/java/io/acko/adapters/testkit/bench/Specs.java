@@ -7,7 +7,8 @@ final class Specs {
   /**
    * Returns an in-memory cluster with replication factor 2, or 1 for a single node.
    *
-   * @param round the value of a pod label, which the benchmark changes for its restart step
+   * @param round the name of an image pull secret. Another name changes the pod spec, which
+   *     restarts the pods
    */
   static String memory(String name, int size, String round) {
     return """
@@ -19,7 +20,7 @@ final class Specs {
             size: %2$d
             image: aerospike:ce-8.1.1.1
             podSpec:
-              metadata: {labels: {round: "%3$s"}}
+              imagePullSecrets: [{name: "%3$s"}]
             aerospikeConfig:
               service: {cluster-name: %1$s}
               network:
