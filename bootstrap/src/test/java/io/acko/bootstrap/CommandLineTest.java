@@ -64,6 +64,12 @@ class CommandLineTest {
   }
 
   @Test
+  void rejectsWebhookUrlWithoutScheme() {
+    assertThat(run("webhook", "--webhook-url", "host:9443")).isEqualTo(2);
+    assertThat(err.toString()).contains("--webhook-url", "https://host:9443");
+  }
+
+  @Test
   void suggestsSimilarCommandAndExitsWithTwo() {
     assertThat(run("crdz")).isEqualTo(2);
     assertThat(err.toString()).contains("crds");

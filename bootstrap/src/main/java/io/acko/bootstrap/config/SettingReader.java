@@ -129,7 +129,7 @@ record SettingReader(Map<Setting, String> given) {
   private static URI address(Setting setting, String value) {
     try {
       URI url = new URI(value);
-      boolean bare = url.getRawPath().isEmpty() && url.getRawQuery() == null;
+      boolean bare = !url.isOpaque() && url.getRawPath().isEmpty() && url.getRawQuery() == null;
       if ("https".equals(url.getScheme()) && url.getHost() != null && bare) {
         return url;
       }

@@ -553,8 +553,8 @@ public enum PersistedKey {
       "/etc/aerospike/started",
       "a pod",
       Writer.SERVER_CONTAINER,
-      "Shows that the server has started in this pod at least once. It tells a later crash "
-          + "from a server that never started."),
+      "Shows that the server has started in this pod at least once. Without it, a crashed "
+          + "server would look like a server that never started."),
   CONF_USED(
       Kind.POD_FILE,
       "/etc/aerospike/aerospike.conf.used",

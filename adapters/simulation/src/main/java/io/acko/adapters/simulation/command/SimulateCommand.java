@@ -78,6 +78,7 @@ public final class SimulateCommand implements Callable<Integer> {
               + "reverts (edits that cannot complete), "
               + "mistakes (a wrong value in any field, then its correction), "
               + "policies (a quota or an admission policy obstructs a change), "
+              + "routine (ordinary changes at any fill), backups (schedules and restores), "
               + "deletes (refill restarts under faults), basic (fixed "
               + "changes, no faults) or mixed (a mix of all).")
   private Optional<SimulationProfile> profile = Optional.empty();

@@ -27,6 +27,7 @@ public final class Redaction {
       List.of(
           "password",
           "passwd",
+          "pwd",
           "token",
           "secret",
           "credential",

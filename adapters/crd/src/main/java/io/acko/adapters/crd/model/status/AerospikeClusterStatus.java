@@ -79,7 +79,9 @@ public record AerospikeClusterStatus(
         Optional<OperationStatusEntry> operationStatus,
     @JsonPropertyDescription("Snapshot of the template that the cluster uses.")
         Optional<TemplateSnapshotStatus> templateSnapshot,
-    @JsonPropertyDescription("Number of consecutive failed reconciles.") int failedReconcileCount,
+    @JsonPropertyDescription(
+            "Number of consecutive failed reconciles. A permanent failure raises it to the failure threshold at once.")
+        int failedReconcileCount,
     @JsonPropertyDescription(
             "Error of the last failed reconcile, truncated. Empty after a success.")
         String lastReconcileError,
