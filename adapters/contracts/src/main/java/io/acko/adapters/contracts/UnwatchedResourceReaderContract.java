@@ -39,11 +39,11 @@ public abstract class UnwatchedResourceReaderContract {
             cluster.key(),
             new UnwatchedResourceQuery(
                 new TreeSet<>(List.of(ref)),
-                false,
+                /* listNodes= */ false,
                 new TreeSet<>(),
                 List.of(),
-                false,
-                new TreeSet<>()))
+                /* nodeAddresses= */ false,
+                /* healthOf= */ new TreeSet<>()))
         .of(ref);
   }
 
@@ -53,24 +53,24 @@ public abstract class UnwatchedResourceReaderContract {
     UnwatchedResourceQuery query =
         new UnwatchedResourceQuery(
             new TreeSet<>(),
-            false,
+            /* listNodes= */ false,
             new TreeSet<>(),
             List.of(),
-            false,
-            new TreeSet<>(List.of(nodes)));
+            /* nodeAddresses= */ false,
+            /* healthOf= */ new TreeSet<>(List.of(nodes)));
     return reader.read(new ClusterKey("any", "any"), query).nodeHealth();
   }
 
-  /** Reads what decides whether a change can be scheduled. */
+  /** Reads the facts from which the operator predicts whether a pod could be scheduled. */
   protected SchedulingFacts scheduling(SchedulingQuery asked) {
     UnwatchedResourceQuery query =
         new UnwatchedResourceQuery(
             new TreeSet<>(),
-            true,
+            /* listNodes= */ true,
             new TreeSet<>(),
             List.of(),
-            false,
-            new TreeSet<>(),
+            /* nodeAddresses= */ false,
+            /* healthOf= */ new TreeSet<>(),
             Optional.of(asked));
     ClusterKey cluster = new ClusterKey(environment().namespace(), "any");
     Reading<SchedulingFacts> facts = reader().read(cluster, query).scheduling().orElseThrow();
@@ -150,13 +150,23 @@ public abstract class UnwatchedResourceReaderContract {
             .read(
                 cluster.key(),
                 new UnwatchedResourceQuery(
-                    new TreeSet<>(), false, new TreeSet<>(), List.of(), false, new TreeSet<>()));
+                    new TreeSet<>(),
+                    /* listNodes= */ false,
+                    new TreeSet<>(),
+                    List.of(),
+                    /* nodeAddresses= */ false,
+                    /* healthOf= */ new TreeSet<>()));
     UnwatchedResources asked =
         reader()
             .read(
                 cluster.key(),
                 new UnwatchedResourceQuery(
-                    new TreeSet<>(), true, new TreeSet<>(), List.of(), false, new TreeSet<>()));
+                    new TreeSet<>(),
+                    /* listNodes= */ true,
+                    new TreeSet<>(),
+                    List.of(),
+                    /* nodeAddresses= */ false,
+                    /* healthOf= */ new TreeSet<>()));
 
     assertThat(unasked.schedulableNodes().known()).isEmpty();
     assertThat(asked.schedulableNodes().known()).isPresent();
@@ -168,7 +178,12 @@ public abstract class UnwatchedResourceReaderContract {
     for (boolean requested : List.of(false, true)) {
       UnwatchedResourceQuery query =
           new UnwatchedResourceQuery(
-              new TreeSet<>(), false, new TreeSet<>(), List.of(), requested, new TreeSet<>());
+              new TreeSet<>(),
+              /* listNodes= */ false,
+              new TreeSet<>(),
+              List.of(),
+              /* nodeAddresses= */ requested,
+              /* healthOf= */ new TreeSet<>());
 
       assertThat(reader().read(cluster.key(), query).nodeAddresses().known().isPresent())
           .isEqualTo(requested);

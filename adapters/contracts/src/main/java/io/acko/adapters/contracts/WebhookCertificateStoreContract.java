@@ -49,11 +49,18 @@ public abstract class WebhookCertificateStoreContract {
       -----END CERTIFICATE-----
       """;
 
+  /** Returns the store under test. */
   protected abstract WebhookCertificateStore registry();
 
   /** Installs two configurations with two webhooks each and empty CA bundles. */
   protected abstract void install();
 
+  /**
+   * Builds the contents of the certificate Secret.
+   *
+   * @param seen the UID and version at which the Secret was read; empty to create the Secret
+   * @param namesAndTexts the name of each entry, followed by its value
+   */
   private static Keys keys(Optional<WritePrecondition> seen, String... namesAndTexts) {
     TreeMap<String, String> entries = new TreeMap<>();
     for (int i = 0; i < namesAndTexts.length; i += 2) {

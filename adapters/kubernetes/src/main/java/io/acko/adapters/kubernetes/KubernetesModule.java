@@ -67,13 +67,14 @@ import java.util.function.BooleanSupplier;
 public final class KubernetesModule extends AbstractModule {
   /**
    * The binding name of the {@link ClusterObserver} and {@link TemplateRepository} that use no
-   * informers.
+   * informers, and of the {@link JobRepository} for the CLI.
    */
   public static final String UNCACHED = "uncached";
 
   /** The binding name of a supplier that returns whether API requests are waiting to be sent. */
   public static final String REQUESTS_WAIT = "requestsWait";
 
+  /** The timeout of a request for the leader election Lease. */
   private static final Duration LEASE_REQUEST = Duration.ofMillis(1500);
 
   @Override

@@ -15,7 +15,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Evaluates cron expressions with cron-utils, and the further forms that a CronJob accepts. */
+/**
+ * Evaluates cron expressions with the cron-utils library. It also supports forms that a Kubernetes
+ * CronJob accepts, such as {@code @daily} and {@code @every 2h}.
+ */
 public final class UnixCronCalendar implements CronCalendar {
   private static final Map<String, String> MACROS =
       Map.of(
@@ -35,8 +38,16 @@ public final class UnixCronCalendar implements CronCalendar {
           "0 * * * *");
   private static final CronParser PARSER =
       new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
+
+  /** Matches a step such as {@code 5-30/10}. Group 1 is the start, and group 3 is the step size. */
   private static final Pattern STEP = Pattern.compile("(\\*|\\w++)(-\\w++)?/(\\d{1,9})");
+
+  /**
+   * The lowest value of each cron field: minute, hour, day of the month, month, day of the week.
+   */
   private static final int[] FIRST = {0, 0, 1, 1, 0};
+
+  /** The highest value of each cron field, in the same order. */
   private static final int[] LAST = {59, 23, 31, 12, 6};
 
   @Override

@@ -26,13 +26,19 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /**
  * Generates the CRDs from the model classes during the build.
  *
- * <p>It corrects limitations of the fabric8 generator: printer columns are sorted by path (scripts
- * rely on the Go operator's order), list map keys cannot be declared, timestamps lack the {@code
- * date-time} format, and the status cannot have a default.
+ * <p>It corrects these limitations of the fabric8 generator:
+ *
+ * <ul>
+ *   <li>The generator sorts printer columns by path, but scripts rely on the Go operator's order.
+ *   <li>It cannot declare list map keys, which the conditions need.
+ *   <li>It does not give timestamps the {@code date-time} format.
+ *   <li>It cannot give the status a default.
+ * </ul>
  */
 final class CrdGenerator {
   private static final String OBSERVED_GENERATION = "observedGeneration";
 
+  /** The printer columns of all CRDs, in the order in which kubectl shows them. */
   private static final List<String> COLUMNS =
       List.of(
           "Cluster",

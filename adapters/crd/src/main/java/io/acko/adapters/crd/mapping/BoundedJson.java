@@ -37,8 +37,8 @@ public final class BoundedJson {
   private static final int MAX_VALUES = 80_000;
 
   /**
-   * Extra values for scalar fields, such as the UID, so that they are still read after a large
-   * field.
+   * How many values beyond {@link #MAX_VALUES} are allowed for scalar fields. A large field can use
+   * up the whole limit, and a later field such as the UID must still be read.
    */
   private static final int RESERVE = 1_000;
 
@@ -55,8 +55,15 @@ public final class BoundedJson {
               .build());
 
   private final JsonParser in;
+
+  /** The names of the fields that wrap Kubernetes objects, such as {@code items} in a list. */
   private final Set<String> envelopes;
+
+  /**
+   * The number of JSON values read so far. The values of a field that was left out do not count.
+   */
   private int used;
+
   private int limit = MAX_VALUES;
 
   private BoundedJson(JsonParser in, Set<String> envelopes) {
@@ -105,6 +112,7 @@ public final class BoundedJson {
     return object.build();
   }
 
+  /** Reads the items of a list. Each item has its own limit of values. */
   private JsonArray items() {
     List<JsonValue> items = new ArrayList<>();
     while (in.nextToken() == JsonToken.START_OBJECT) {
@@ -113,6 +121,9 @@ public final class BoundedJson {
     return new JsonArray(items);
   }
 
+  /**
+   * Reads a top-level field such as {@code spec}, and marks it if one of its fields is left out.
+   */
   private JsonObject section(String parent) {
     JsonObjectBuilder section = JsonObject.build();
     for (String name = in.nextName(); name != null; name = in.nextName()) {
@@ -129,6 +140,7 @@ public final class BoundedJson {
     return section.build();
   }
 
+  /** Reads the value of the current field. If it exceeds a limit, skips it and returns empty. */
   private Optional<JsonValue> field() {
     int before = used;
     int depth = in.streamReadContext().getNestingDepth();

@@ -23,9 +23,12 @@ import java.util.regex.Pattern;
  * not keep the operator from writing a new one.
  *
  * <p>A missing or malformed field becomes the empty value of its type: an empty Optional, string or
- * collection, zero, false or the epoch. A malformed element of a collection is dropped, except in a
- * map of records, where the key alone matters (for example, that a node was lost). Integers are
- * counts and are clamped to the non-negative range. Unknown fields are ignored.
+ * collection, zero, false or the epoch. Fields of type {@code int} or {@code Integer} are counts,
+ * so a negative value becomes zero. Unknown fields are ignored.
+ *
+ * <p>A malformed element of a collection is dropped. The exception is a map whose values are Java
+ * records: the key stays, with a record of empty values. There the key is information in itself.
+ * For example, a key in {@code lostNodes} shows that this Aerospike node was lost.
  */
 final class LenientReader {
   private static final Pattern INTEGER = Pattern.compile("-?[0-9]{1,18}");

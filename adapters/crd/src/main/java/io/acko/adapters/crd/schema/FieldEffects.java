@@ -19,7 +19,10 @@ final class FieldEffects {
 
   private FieldEffects() {}
 
-  /** The effect of a field by its path without list marks, such as {@code cluster.spec.size}. */
+  /**
+   * Returns the effect of changing a field. The kind and the path, without list and map markers,
+   * form the key in the properties file, such as {@code cluster.spec.size}.
+   */
   static ChangeEffect of(String kind, String path) {
     String key = kind + "." + path.replace("[]", "").replace("{}", "");
     if (!ROWS.containsKey(key)

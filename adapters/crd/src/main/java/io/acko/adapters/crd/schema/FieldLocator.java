@@ -29,7 +29,10 @@ final class FieldLocator {
     this.value = value;
   }
 
-  /** Returns the paths at which the schema has a field of this name and type. */
+  /**
+   * Returns the paths at which the schema would accept this field and its value, joined with "or".
+   * The result is empty if there is no such path, or if there are too many.
+   */
   static Optional<String> of(Schema root, String name, JsonValue value) {
     FieldLocator locator = new FieldLocator(name, value);
     locator.search("", root);
@@ -39,7 +42,11 @@ final class FieldLocator {
         : Optional.of(String.join(" or ", own));
   }
 
-  /** Whether the path is a rack-level duplicate of a cluster-level field. */
+  /**
+   * Returns whether the same field was also found at a higher level. For example, {@code
+   * spec.rackConfig.racks[].storage} repeats {@code spec.storage}, so only the shorter path is
+   * suggested.
+   */
   private boolean isRepeated(String place) {
     return found.stream()
         .filter(other -> other.length() < place.length() && other.contains("."))

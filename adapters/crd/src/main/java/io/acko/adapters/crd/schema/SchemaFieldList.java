@@ -37,7 +37,10 @@ public final class SchemaFieldList {
     return List.copyOf(all);
   }
 
-  /** Finds a field by its path, ignoring list indexes and markers. */
+  /**
+   * Finds a field by its path. List indexes such as {@code [0]} are ignored, and so are the markers
+   * {@code []} for list items and {@code {}} for map values.
+   */
   public Optional<CrdField> find(String input) {
     String path = plain(input);
     return all.stream().filter(field -> field.plainPath().equals(path)).findFirst();
@@ -67,6 +70,7 @@ public final class SchemaFieldList {
     EnumSet<ChangeEffect> effects = EnumSet.of(outer.effect());
     all.stream()
         .filter(field -> field.path().startsWith(outer.path()))
+        // The prefix must end at the end of a name: spec.image must not match spec.imageTag.
         .filter(field -> "[{.".indexOf((field.path() + ".").charAt(outer.path().length())) >= 0)
         .forEach(field -> effects.add(field.effect()));
     return effects;

@@ -38,8 +38,8 @@ public final class SchemaValidator {
   public static List<ValidationFinding> of(
       CustomResourceDefinitions definition, JsonObject object) {
     SchemaValidator check = new SchemaValidator(Schema.of(definition));
-    // The API server ignores the status of an applied object, and the Go operator may have written
-    // it.
+    // Do not validate the status. The API server ignores it when a user applies the object, and
+    // it may have been written by the Go operator.
     JsonObject own = object.without("status");
     for (String name : COMMON_FIELDS) {
       own = own.without(name);

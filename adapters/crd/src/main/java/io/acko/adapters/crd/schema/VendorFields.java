@@ -4,8 +4,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Names the replacement of a field that was copied from the first API of Aerospike's own Kubernetes
- * operator.
+ * Gives advice for fields that belong to a different operator. A user may copy a manifest that was
+ * written for the first API version of Aerospike's own Kubernetes operator. Some of its fields do
+ * not exist in this API, and the advice says what to write instead.
  */
 final class VendorFields {
   private static final Map<String, String> OF_VOLUME =

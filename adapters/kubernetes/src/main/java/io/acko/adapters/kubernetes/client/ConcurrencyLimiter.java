@@ -45,6 +45,8 @@ public final class ConcurrencyLimiter {
 
   /** Waits for a permit, then sends the request with the remaining timeout. */
   ApiResponse execute(Duration timeout, Function<Duration, ApiResponse> request) {
+    // A request that was queued while this replica was the leader is sent only if the replica is
+    // still the leader after the wait. With leaderOnly, every request needs the Lease.
     boolean requiresLease = leaderOnly || leadership.isLeader();
     long begin = System.nanoTime();
     try {

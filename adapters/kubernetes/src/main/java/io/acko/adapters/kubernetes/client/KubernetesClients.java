@@ -81,6 +81,10 @@ public final class KubernetesClients {
     }
   }
 
+  /**
+   * Returns whether the client library has found no configuration. It then uses the in-cluster
+   * address, although this process does not run in a pod.
+   */
   private static boolean isFallback(Config found) {
     return URI.create(found.getMasterUrl()).getHost().equals(FALLBACK_HOST)
         && System.getenv("KUBERNETES_SERVICE_HOST") == null;

@@ -69,6 +69,7 @@ public final class LenientSerialization extends KubernetesSerialization {
     }
   }
 
+  /** Applies a change to each item of a list, or to the object of a watch event. */
   private static JsonObject mapObjects(JsonObject response, UnaryOperator<JsonObject> change) {
     if (response.has("items")) {
       return response.with(
@@ -80,8 +81,9 @@ public final class LenientSerialization extends KubernetesSerialization {
   }
 
   /**
-   * Marks an object that has an unreadable part. Also drops the managed fields of every object,
-   * which are about half of its size.
+   * {@link BoundedJson} leaves out a field that is too large or nested too deeply, and notes the
+   * reason in the parent of that field. This method passes such a reason to {@link #withCause}. It
+   * also drops the managed fields of every object, which are about half of its size.
    */
   private static JsonObject marked(JsonObject whole) {
     JsonObject object = UncachedReader.stripped(whole);

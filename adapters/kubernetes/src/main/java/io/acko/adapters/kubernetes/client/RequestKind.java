@@ -25,6 +25,7 @@ record RequestKind(String verb, String resource) {
     if (rest.isEmpty()) {
       return new RequestKind(verb(method, uri, true), path.isEmpty() ? "/" : path.getFirst());
     }
+    // The remaining segments are resource, object name and subresource: pods/demo-0-0/status.
     boolean named = rest.size() > 1;
     String resource = rest.size() > 2 ? rest.get(0) + "/" + rest.get(2) : rest.getFirst();
     return new RequestKind(verb(method, uri, named), resource);
@@ -41,6 +42,7 @@ record RequestKind(String verb, String resource) {
     return path.subList(Math.min(above, path.size()), path.size());
   }
 
+  /** Strips {@code /namespaces/NAME} if a resource follows it. */
   private static List<String> inNamespace(List<String> path) {
     return path.size() > 2 && path.getFirst().equals("namespaces")
         ? path.subList(2, path.size())
@@ -63,7 +65,10 @@ record RequestKind(String verb, String resource) {
     return query != null && Arrays.asList(query.split("&", -1)).contains(parameter);
   }
 
-  /** Returns this request with the fields that it sent, in the form that the domain classifies. */
+  /**
+   * Combines this verb and resource with the request body. If the API server rejects the request,
+   * the domain uses the result to classify the error.
+   */
   ApiRequest with(JsonObject body) {
     String kind =
         Arrays.stream(ObjectKind.values())

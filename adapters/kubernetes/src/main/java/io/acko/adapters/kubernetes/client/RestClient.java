@@ -25,6 +25,7 @@ import java.util.concurrent.TimeoutException;
  * <p>Informers do not use this class, so the {@link ConcurrencyLimiter} never delays a cache.
  */
 public final class RestClient {
+  /** How much longer than the HTTP timeout this class waits before it cancels a request itself. */
   private static final Duration GRACE = Duration.ofMillis(500);
 
   private final KubernetesClient client;
@@ -108,6 +109,7 @@ public final class RestClient {
         .setHeader("Accept", "application/json");
   }
 
+  /** Waits until the concurrency limit allows the request, and then sends it. */
   private ApiResponse inTurn(HttpRequest.Builder request, ApiRequest described) {
     return limit.execute(
         timeout,

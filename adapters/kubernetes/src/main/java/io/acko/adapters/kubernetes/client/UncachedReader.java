@@ -99,6 +99,10 @@ public final class UncachedReader {
     }
   }
 
+  /**
+   * Returns whether the error names an object. A 404 with a name means that this object is missing.
+   * A 404 without a name means that the API server does not serve the kind.
+   */
   private static boolean namesAnObject(Rejected rejected) {
     return rejected.status().text("details", "name").filter(name -> !name.isEmpty()).isPresent();
   }

@@ -28,11 +28,15 @@ final class ApiDiscovery {
     this.factory = factory;
   }
 
+  /** Returns whether the kind is always installed, or a check has found it served. */
   boolean isServed(ObjectKind kind) {
     return !kind.mayBeUninstalled() || servedByKind.getOrDefault(kind, false);
   }
 
-  /** Returns true only if the kind is known to be unserved. */
+  /**
+   * Returns whether a check has found the kind unserved. Until the first check of an optional kind
+   * has a result, both this method and {@link #isServed} return false.
+   */
   boolean isUnserved(ObjectKind kind) {
     return kind.mayBeUninstalled() && !servedByKind.getOrDefault(kind, true);
   }

@@ -22,17 +22,30 @@ final class CacheStalenessDetector {
   /** The interval between lists. A watch event normally arrives in less than a second. */
   static final Duration LIST_INTERVAL = Duration.ofMinutes(1);
 
+  /** When the cache was last known to be up to date. */
   private Instant verifiedAt;
+
+  /** When the cache was last compared with a list; {@link Instant#MIN} if it never was. */
   private Instant compared = Instant.MIN;
+
   private String version = "";
+
+  /**
+   * The objects that differed in the last comparison, with the versions that the cache had then.
+   * The version is empty if the object was not in the cache.
+   */
   private Map<String, String> missed = Map.of();
+
   private Optional<String> staleObject = Optional.empty();
 
   CacheStalenessDetector(Instant begin) {
     verifiedAt = begin;
   }
 
-  /** Records the informer's last synced resource version. */
+  /**
+   * Records the informer's last synced resource version. A changed version shows that updates still
+   * arrive, so the cache then counts as up to date.
+   */
   synchronized void onSync(String seen, Instant now) {
     if (!seen.equals(version)) {
       version = seen;
@@ -40,6 +53,7 @@ final class CacheStalenessDetector {
     }
   }
 
+  /** Returns whether it is time to request a list and to call {@link #compare}. */
   synchronized boolean isDue(Instant now) {
     return !now.isBefore(verifiedAt.plus(MAX_IDLE))
         && (compared.equals(Instant.MIN) || !now.isBefore(compared.plus(LIST_INTERVAL)));

@@ -16,8 +16,9 @@ public interface ClusterWatch extends AutoCloseable {
   void start(ChangeListener listener);
 
   /**
-   * Returns whether every cache has completed its initial list. Forbidden namespaces are ignored,
-   * unless all are forbidden.
+   * Returns whether every cache has completed its initial list. This does not wait for a namespace
+   * in which the operator was ever forbidden to list AerospikeClusters, but at least one namespace
+   * must have synced.
    */
   boolean synced();
 

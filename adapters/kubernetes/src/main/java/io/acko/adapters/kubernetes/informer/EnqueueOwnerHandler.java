@@ -51,6 +51,7 @@ final class EnqueueOwnerHandler implements ResourceEventHandler<HasMetadata> {
     if (after instanceof Pod pod) {
       caches.evictions().observe(pod);
     }
+    // A changed owner or label can move the object to another cluster. Enqueue both clusters.
     Optional<ClusterKey> left = clusterOf(before);
     Optional<ClusterKey> joined = clusterOf(after);
     joined.ifPresent(listener::changed);

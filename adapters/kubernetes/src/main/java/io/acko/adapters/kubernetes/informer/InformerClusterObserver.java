@@ -56,7 +56,8 @@ public final class InformerClusterObserver implements ClusterObserver {
   }
 
   private ReadResult<ObservedCluster> observe(ClusterKey key, NamespaceInformers caches) {
-    // Read the versions first, so that the objects read below are at least as new.
+    // First note the resource version that each informer has reached. The objects that are read
+    // afterwards then include every change up to that version.
     Map<ObjectKind, ResourceVersion> seenUpTo = caches.seenUpTo();
     Optional<String> unreadable = caches.unreadablePartOf(key);
     if (unreadable.isPresent()) {
@@ -80,6 +81,8 @@ public final class InformerClusterObserver implements ClusterObserver {
       Map<ObjectKind, ResourceVersion> seenUpTo) {
     List<ObservedPod> pods = pods(resource, caches, conversions);
     return ObservedCluster.of(resource, objects(resource, caches), pods, seenUpTo)
+        // A preflight pod tests a change before a restart. Its owner is the AerospikeCluster
+        // itself, whereas a database pod belongs to a StatefulSet.
         .withPreflightPods(
             caches
                 .podsOf(resource.uid())

@@ -71,6 +71,11 @@ public final class InformerClusterWatch implements ClusterWatch {
         all().stream().flatMap(NamespaceInformers::uids).collect(Collectors.toSet()));
   }
 
+  /**
+   * Returns whether the caches of all namespaces have completed their initial lists. This does not
+   * wait for a namespace in which the operator was ever forbidden to list AerospikeClusters, but at
+   * least one namespace must have synced.
+   */
   @Override
   public boolean synced() {
     List<NamespaceInformers> notSynced =
@@ -94,8 +99,8 @@ public final class InformerClusterWatch implements ClusterWatch {
     TreeMap<String, Duration> oldest = new TreeMap<>();
     Instant now = time.now();
     for (NamespaceInformers caches : all()) {
-      // Skip a forbidden namespace, which may have been deleted. The operator must stay ready for
-      // the other namespaces.
+      // If listing was ever forbidden in a namespace, the namespace may have been deleted. Leave
+      // out its cache ages, because the operator must stay ready for the other namespaces.
       if (all().size() > 1 && caches.wasForbidden()) {
         continue;
       }

@@ -19,6 +19,10 @@ final class RackCelRules {
   private static final String FROM_1 = " >= 1 : ";
   private static final String PERCENT_FROM_1 = ".matches('^[+]?0*([1-9][0-9]?|100)%$')";
   private static final String DOWN = "self.scaleDownBatchSize";
+
+  /**
+   * If the batch size is set, it must be an integer of at least 1, or a percentage from 1% to 100%.
+   */
   static final String SCALE_DOWN_BATCH =
       "!has("
           + DOWN
@@ -30,7 +34,10 @@ final class RackCelRules {
           + DOWN
           + PERCENT_FROM_1
           + ")";
+
   private static final String ROLLING = "self.rollingUpdateBatchSize";
+
+  /** The same rule as {@link #SCALE_DOWN_BATCH}, for {@code rollingUpdateBatchSize}. */
   static final String ROLLING_BATCH =
       "!has("
           + ROLLING
@@ -42,6 +49,7 @@ final class RackCelRules {
           + ROLLING
           + PERCENT_FROM_1
           + ")";
+
   static final String BATCH_MESSAGE =
       "must be a number from 1 or a percentage from 1% to 100%, for example 2 or \"25%\"";
 

@@ -10,7 +10,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The {@code status} of an AerospikeBackupSchedule. */
+/**
+ * The {@code status} of an AerospikeBackupSchedule.
+ *
+ * <p>Normally, a new backup allows the retention to delete older backups. A backup that may lack
+ * records, for example after a data loss, does not allow that until the user confirms it. Until
+ * then, that backup is "unconfirmed".
+ */
 public record AerospikeBackupScheduleStatus(
     @JsonPropertyDescription("The metadata.generation that the status describes.") @Min(0)
         long observedGeneration,
@@ -64,7 +70,8 @@ public record AerospikeBackupScheduleStatus(
   }
 
   /**
-   * Returns the domain value. A malformed ID is dropped, so that it cannot name another directory.
+   * Returns the domain value. A backup ID is used as a directory name in the store. A malformed ID
+   * could point to another directory, so it is dropped.
    */
   public BackupScheduleStatus toDomain() {
     return new BackupScheduleStatus(

@@ -117,6 +117,8 @@ public record AerospikeClusterStatus(
     Headline headline = Headline.of(status);
     return new AerospikeClusterStatus(
         status.phase().map(_ -> headline.state().text()).orElse(""),
+        // The message shows the progress of an update, unless the update is waiting or retrying.
+        // In all other cases, it shows the headline.
         status
             .progress()
             .filter(_ -> headline.state() == Headline.State.UPDATING)

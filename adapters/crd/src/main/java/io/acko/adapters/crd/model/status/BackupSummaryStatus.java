@@ -6,7 +6,10 @@ import io.acko.domain.status.BackupSummary;
 import io.fabric8.generator.annotation.Min;
 import java.util.List;
 
-/** A complete backup in the store, as its manifest describes it. */
+/**
+ * A complete backup in the store, as its manifest describes it. A backup is called "unconfirmed" if
+ * it may lack records of the last good backup, and the user has not confirmed it.
+ */
 record BackupSummaryStatus(
     @JsonPropertyDescription("Name of the directory of the backup, for spec.backupId of a restore.")
         String id,

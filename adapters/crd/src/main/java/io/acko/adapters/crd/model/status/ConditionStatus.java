@@ -45,7 +45,8 @@ record ConditionStatus(
   private static final int MAX_MESSAGE_LENGTH = 32_000;
 
   /**
-   * Fits the reason and the message to the schema, which would otherwise reject the whole status.
+   * Converts a condition. Replaces an invalid reason and truncates a long message, because the API
+   * server would otherwise reject the whole status.
    */
   static ConditionStatus of(Condition condition) {
     String message = condition.message();

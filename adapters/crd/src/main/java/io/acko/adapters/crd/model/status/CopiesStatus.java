@@ -7,7 +7,10 @@ import io.fabric8.crd.generator.annotation.SchemaFrom;
 import java.util.List;
 import java.util.Optional;
 
-/** The complete copies of a namespace. */
+/**
+ * How many complete copies of an Aerospike namespace are on running servers. A replica that is
+ * still being filled, or is on the volume of a stopped pod, does not count.
+ */
 record CopiesStatus(
     @JsonPropertyDescription(
             "Number of complete copies on running servers, for the partition that has the "

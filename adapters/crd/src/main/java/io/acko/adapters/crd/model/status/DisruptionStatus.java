@@ -14,8 +14,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The stored {@link PersistedOperatorState}, except for the on-demand operation, which has its own
- * field.
+ * The state that the operator keeps in order to restart and remove pods safely. {@link
+ * DisruptionState} explains most of the fields.
+ *
+ * <p>This record stores all of {@link PersistedOperatorState} except for the on-demand operation,
+ * which is in {@code status.operationStatus}.
  */
 record DisruptionStatus(
     @JsonPropertyDescription(

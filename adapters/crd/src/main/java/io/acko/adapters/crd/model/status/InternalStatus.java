@@ -12,7 +12,10 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** The operator's bookkeeping. It is not part of the API. */
+/**
+ * What the operator must remember for later reconciles. It is not part of the API. {@link
+ * Milestones} explains the times and the flags.
+ */
 record InternalStatus(
     @JsonPropertyDescription(
             "The last valid spec. The operator uses it to protect the pods while the "

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A disruption, stored before it starts and until it is complete. */
+/**
+ * One disruption, which is a restart, removal or stop of pods by the operator. The entry is stored
+ * before any pod stops, and stays until the disruption is complete.
+ */
 record JournalEntryStatus(
     @JsonPropertyDescription("Type of the disruption.")
         @SchemaFrom(type = SchemaEnums.DisruptionType.class)

@@ -6,7 +6,12 @@ import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
 
-/** The usage of an Aerospike namespace. */
+/**
+ * The usage of an Aerospike namespace.
+ *
+ * <p>A starting server can load deleted records that are still on its disk. The operator forecasts
+ * their size from the last four fields, which {@link NamespaceStatus.DiskPeak} explains.
+ */
 record NamespaceStatusEntry(
     @JsonPropertyDescription(
             "Used percentage of the storage on the fullest node. Updated when it changes by 5 points.")

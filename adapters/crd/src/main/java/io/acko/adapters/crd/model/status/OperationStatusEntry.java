@@ -13,8 +13,10 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * The progress of an on-demand operation. The Go operator does not write {@code pods}; an operation
- * that it left unfinished continues with the pods that exist.
+ * The progress of an on-demand operation in {@code spec.operations}.
+ *
+ * <p>An operation that the Go operator started has no {@code pods} field. If such an operation is
+ * unfinished, this operator continues it with the pods that exist.
  */
 record OperationStatusEntry(
     @JsonPropertyDescription("ID of the operation.") String id,

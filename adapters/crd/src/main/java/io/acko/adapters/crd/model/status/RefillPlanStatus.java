@@ -4,7 +4,10 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.domain.status.RefillPlan;
 import java.util.List;
 
-/** The stored {@link RefillPlan}. */
+/**
+ * The stored {@link RefillPlan}. In a refill, a restarted pod empties its storage and gets its
+ * records from the other replicas. The plan says what the pod empties, and when.
+ */
 record RefillPlanStatus(
     @JsonPropertyDescription("Aerospike namespaces whose files and devices are emptied.")
         List<String> namespaces,

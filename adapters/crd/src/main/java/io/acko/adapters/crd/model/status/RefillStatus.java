@@ -12,7 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The stored {@link Refill}. */
+/**
+ * The stored state of a {@link Refill}. In a refill, a restarted pod empties its storage and gets
+ * its records from the other replicas, so that deleted records cannot return from its disk. The pod
+ * empties nothing until the operator authorizes it.
+ */
 record RefillStatus(
     @JsonPropertyDescription("Name of the pod.") String pod,
     @JsonPropertyDescription("Pending, Authorized, Refilling, Completed or Abandoned.")
