@@ -121,6 +121,7 @@ public abstract class AerospikeCommanderContract {
                 assertThat(reading.unknownReason().orElseThrow()).contains("namespace not found"));
   }
 
+  /** A line break separates info commands, so a server would read this text as two commands. */
   @Test
   void doesNotSendAmbiguousCommand() {
     assertThat(change("set-config:context=service;migrate-threads=2\nrecluster:"))

@@ -67,6 +67,9 @@ public abstract class AerospikeInfoReaderContract {
     }
   }
 
+  /**
+   * Asserts that the Aerospike namespace is healthy, and that its statistics and limits are known.
+   */
   private static void leavesNothingOpen(ObservedNamespace namespace) {
     assertThat(namespace.clusterSize().is(3)).isTrue();
     assertThat(namespace.replicationFactor().known().orElseThrow()).isPositive();
@@ -87,6 +90,10 @@ public abstract class AerospikeInfoReaderContract {
     assertThat(namespace.storage().systemMemoryPercentLimit().known()).isPresent();
   }
 
+  /**
+   * The reader takes the number of queried nodes as the expected cluster size. Here it expects two
+   * nodes, but the cluster has three.
+   */
   @Test
   void unexpectedSizeIsNotStable() {
     for (AerospikeNodeInfo node : known(ask(threeServers().subList(0, 2)))) {

@@ -78,6 +78,7 @@ public abstract class BackupRepositoryContract {
     return new BackupKey(BackupKind.BACKUP, namespace(), "nightly-1");
   }
 
+  /** Waits until the backup exists and matches the condition, and returns the backup. */
   private BackupResource.Backup read(Predicate<BackupResource.Backup> condition) {
     Supplier<Optional<BackupResource.Backup>> read =
         () ->
@@ -96,6 +97,7 @@ public abstract class BackupRepositoryContract {
     return read(_ -> true);
   }
 
+  /** Sets the force-reconcile annotation (the retry token), and returns the updated backup. */
   private BackupResource.Backup force(String value) {
     annotate(key(), ForceRetryAnnotation.ANNOTATION, value);
     return read(backup -> backup.metadata().annotations().containsValue(value));

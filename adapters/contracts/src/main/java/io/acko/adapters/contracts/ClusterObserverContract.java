@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The contract of every {@link ClusterObserver} implementation. */
 public abstract class ClusterObserverContract {
+  /** The maximum number of calls to {@link ContractEnvironment#letTimePass} in one wait. */
   private static final int TIMEOUT = 300;
 
   protected abstract ContractEnvironment environment();
@@ -183,6 +184,9 @@ public abstract class ClusterObserverContract {
     assertThat(requireNonNull(upTo).isAtLeast(written.version())).isTrue();
   }
 
+  /**
+   * Observes the cluster until it is found and matches the condition. Fails the test on a timeout.
+   */
   private ObservedCluster sees(ClusterResource cluster, Predicate<ObservedCluster> what) {
     return eventually(
             cluster,

@@ -51,7 +51,11 @@ public interface ContractEnvironment {
   /** Changes an annotation of the object, to bump its resource version. */
   void touch(ClusterKey key, ObjectRef ref);
 
-  /** Creates a ready pod of a StatefulSet. */
+  /**
+   * Creates a ready pod of a StatefulSet, and returns the pod's UID and resource version.
+   *
+   * @param owner the UID of the StatefulSet
+   */
   WritePrecondition createPod(ClusterKey key, String name, ObjectRef statefulSet, Uid owner);
 
   /** Returns whether the pod exists and is not terminating. */
@@ -74,6 +78,9 @@ public interface ContractEnvironment {
   /** Returns the cluster's Events, in any order. */
   List<RecordedEvent> events(ClusterKey key);
 
-  /** Lets the caches catch up. */
+  /**
+   * Lets a short time pass, so that the caches of the adapter under test can receive recent
+   * changes.
+   */
   void letTimePass();
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 final class Fixtures {
   private Fixtures() {}
 
+  /** Returns the reference to the ConfigMap of rack 0. */
   static ObjectRef settings(ClusterResource owner) {
     return owner.names().configMap(0);
   }

@@ -33,7 +33,10 @@ import org.junit.jupiter.api.Test;
 public abstract class ResourceWriterContract {
   private static final String FINALIZER = "acko.io/storage-finalizer";
   private static final String ANNOTATION = "acko.io/force-reconcile";
+
+  /** A UID that no object has. */
   private static final Uid NONE = new Uid("00000000-0000-4000-8000-000000000000");
+
   private static final Map<String, String> DATA = Map.of("aerospike.conf", "namespace test {}");
 
   protected abstract ContractEnvironment environment();
@@ -134,8 +137,9 @@ public abstract class ResourceWriterContract {
   }
 
   /**
-   * A name can become free again, for example when the StatefulSet of a deleted cluster is garbage
-   * collected.
+   * The operator tries to create a StatefulSet whose name is taken. This must not be a permanent
+   * failure, because the name can become free again, for example when the StatefulSet of a deleted
+   * cluster is garbage collected.
    */
   @Test
   void nameCollisionIsNeverPermanent() {
@@ -239,6 +243,9 @@ public abstract class ResourceWriterContract {
     assertThat(object(owner).version()).isEqualTo(stranger.version());
   }
 
+  /**
+   * A cluster was recreated with the same name, and a ConfigMap of the old cluster still exists.
+   */
   @Test
   void objectOfDeletedNamesakeIsAwaited() {
     ClusterResource former = environment().createCluster();
@@ -449,7 +456,10 @@ public abstract class ResourceWriterContract {
                     WriteStep.RemovalMethod.EVICT)));
   }
 
-  /** The operator's PDB blocks evictions while the operator itself restarts a pod. */
+  /**
+   * While the operator restarts a pod, its own PDB blocks pod evictions. A restart that deletes the
+   * pod must still succeed.
+   */
   @Test
   void deletesPodDespitePdb() {
     ClusterResource owner = environment().createCluster();
@@ -493,7 +503,10 @@ public abstract class ResourceWriterContract {
             owner, new WriteStep.RestartPod(pod, seen, "restart", WriteStep.RemovalMethod.DELETE));
   }
 
-  /** No kubelet confirms a deletion here, as on an unreachable Kubernetes node. */
+  /**
+   * In this test, no kubelet confirms that the pod has stopped, as on an unreachable Kubernetes
+   * node. A normal deletion therefore leaves the pod terminating.
+   */
   @Test
   void onlyForceDeletionRemovesPodWithoutItsKubelet() {
     ClusterResource owner = environment().createCluster();
@@ -589,7 +602,10 @@ public abstract class ResourceWriterContract {
     }
   }
 
-  /** The kubelet updates the status constantly, so only the UID is checked. */
+  /**
+   * The write checks the pod's UID but not its resource version, because the kubelet's status
+   * updates change that version constantly.
+   */
   @Test
   void readinessGateRequiresSameUid() {
     ClusterResource owner = environment().createCluster();
@@ -603,6 +619,7 @@ public abstract class ResourceWriterContract {
     assertThat(environment().isReadinessGateTrue(owner.key(), pod)).isEqualTo(before);
   }
 
+  /** Returns a step that sets the pod's readiness gate to the value of {@code holds}. */
   private static WriteStep.SetReadinessGate vouch(String pod, boolean holds, Uid uid) {
     return new WriteStep.SetReadinessGate(
         pod, holds, "AerospikeReady", "", Instant.parse("2026-06-01T12:00:00Z"), uid);
@@ -715,6 +732,7 @@ public abstract class ResourceWriterContract {
     return outcome;
   }
 
+  /** Creates a StatefulSet and a ready pod, and returns the pod's UID and resource version. */
   private WritePrecondition pod(ClusterResource owner, String name) {
     ObservedObject set = environment().create(owner.key(), Fixtures.statefulSet(owner));
     return environment().createPod(owner.key(), name, set.ref(), set.uid());
@@ -751,6 +769,7 @@ public abstract class ResourceWriterContract {
     return ((StepOutcome.Done) outcome).version();
   }
 
+  /** Asserts that the write ended with a conflict. */
   private static void superseded(StepOutcome outcome) {
     assertThat(outcome).isInstanceOf(StepOutcome.Conflict.class);
   }

@@ -8,14 +8,20 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
- * Encodes and decodes info protocol frames: one version byte, one type byte and six length bytes.
+ * Encodes and decodes the frames of Aerospike's info protocol. A frame has one version byte, one
+ * type byte and six length bytes, followed by the body.
  *
- * <p>The client library's decoder ignores the version and type and allocates any announced length.
- * It reads the start of an HTTP response as a length of 792 MB.
+ * <p>The decoder of the Aerospike client library is not used, because it ignores the version and
+ * type, and allocates as much memory as the length states. If an HTTP server answers on the port,
+ * that decoder reads the start of the response as a length of 792 MB.
  */
 final class InfoFrame {
+  /** A header with version 2, type 1 (info) and length 0. */
   private static final long HEADER = 2L << 56 | 1L << 48;
+
+  /** The mask for the version and type bytes of a header. */
   private static final long KIND = 0xffff_0000_0000_0000L;
+
   private static final int HEADER_BYTES = 8;
 
   /** The maximum body size in bytes. Real responses have at most a few hundred kilobytes. */

@@ -21,6 +21,8 @@ public final class InfoProtocolReader implements AerospikeInfoReader {
         nodes,
         timeout,
         server -> {
+          // The first response names the Aerospike namespaces, and the second request queries each
+          // of them.
           InfoResponses first = server.send(query.first());
           return query.read(first, server.send(query.second(first)));
         });

@@ -60,8 +60,9 @@ final class ParallelInfoExecutor {
     try (InfoConnection server = InfoConnection.open(address, deadline)) {
       return query.ask(server);
     } catch (ConnectionClosedException closed) {
-      // Fall back to the admin port. The service port was tried first, because only a response
-      // there shows that the node serves clients.
+      // The server closed the connection without a response, for example because it has reached its
+      // connection limit (proto-fd-max). Try the admin port, if there is one. The service port
+      // comes first, because only a response there shows that the node serves clients.
       InetSocketAddress admin =
           new InetSocketAddress(node.host(), node.adminPort().orElseThrow(() -> closed));
       try (InfoConnection server = InfoConnection.openFallback(admin, deadline)) {

@@ -43,7 +43,10 @@ public record CliServices(
     String namespace,
     Runnable disconnect)
     implements AutoCloseable {
-  /** Reads what belongs to a stored cluster. */
+  /**
+   * Reads the cluster's events and backup resources, and the Kubernetes nodes and zones of its
+   * pods.
+   */
   ClusterReport report(ClusterKey key, JsonObject object) {
     Reading<Map<String, String>> nodes = reader.podNodes(key);
     Map<String, String> zones = new TreeMap<>();

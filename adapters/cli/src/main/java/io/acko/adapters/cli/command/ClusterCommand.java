@@ -23,7 +23,10 @@ abstract class ClusterCommand extends CliCommand {
     return edit(edit, (_, _) -> 0);
   }
 
-  /** Returns the exit code of {@code afterChange}, which runs only if the spec was changed. */
+  /**
+   * Like {@link #edit(SpecEdit)}, but if the spec was changed, also runs {@code afterChange} and
+   * returns its exit code.
+   */
   int edit(SpecEdit edit, ToIntBiFunction<CliServices, ClusterKey> afterChange) {
     try (CliServices services = connection.open(env)) {
       ClusterKey key = connection.key(services, name);

@@ -12,7 +12,8 @@ import picocli.CommandLine.Spec;
 
 /**
  * Implements completion for kubectl, which calls {@code kubectl_complete-acko} with the arguments
- * typed so far. It expects one candidate per line, followed by a Cobra directive.
+ * typed so far. kubectl expects one candidate per line, and then a directive: a code of its
+ * command-line library, Cobra, that controls what else the shell offers.
  */
 @Command(
     name = CompleteCommand.NAME,

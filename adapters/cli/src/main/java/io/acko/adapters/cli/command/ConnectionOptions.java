@@ -53,7 +53,8 @@ final class ConnectionOptions {
   }
 
   Optional<String> explicitNamespace() {
-    // An unset shell variable must not select a cluster in another namespace.
+    // With -n "$NS" and an unset variable, the value is empty. Using the default namespace instead
+    // could select the wrong cluster.
     if (namespace.filter(String::isBlank).isPresent()) {
       throw new UsageException("--namespace is empty; specify a namespace, or omit the option");
     }

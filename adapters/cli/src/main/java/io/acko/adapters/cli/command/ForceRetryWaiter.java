@@ -21,8 +21,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Determines the result of a forced retry. The operator removes the annotation only after it has
- * written the status of that retry.
+ * Waits for the result of {@code acko force-reconcile}, which requests a retry with an annotation.
+ * The operator removes the annotation only after it has written the status of that retry. This
+ * class therefore ignores the status until the annotation is gone.
  */
 final class ForceRetryWaiter {
   private static final int FAILED = 1;
@@ -31,6 +32,8 @@ final class ForceRetryWaiter {
 
   private final ProgressPrinter printer;
   private final TimeSource time;
+
+  /** The last known state, for the message that is printed when the wait ends. */
   private String state = "the cluster could not be read";
 
   ForceRetryWaiter(ProgressPrinter printer, TimeSource time) {
@@ -79,8 +82,9 @@ final class ForceRetryWaiter {
   }
 
   /**
-   * Returns whether the operator is still running a preflight or confirming a disruption. Both come
-   * before the step that may have failed, so the retry has no result yet.
+   * Returns whether the operator is still preparing a change: it is testing the change in a
+   * preflight pod, or has recorded a disruption, such as a pod restart, that it must still confirm.
+   * Both come before the step that may have failed earlier, so the retry has no result yet.
    */
   private static boolean precedesAttempt(ClusterStatus status) {
     Optional<String> activity = status.condition(ConditionType.RECONCILING).map(Condition::reason);

@@ -12,9 +12,12 @@ final class FromOption {
   private FromOption() {}
 
   /**
-   * Rejects an object whose current version, of the same kind and name, is in another Kubernetes
-   * namespace. The output of kubectl has a namespace, which a manifest often omits. The object
-   * would then count as new, and no rule for updates would apply.
+   * Rejects an object if {@code --from} seems to have its current version, with the same kind and
+   * name, in another Kubernetes namespace.
+   *
+   * <p>This happens when {@code --from} is the output of kubectl, which has a namespace, and the
+   * new manifest omits the namespace. Without this check, the object would count as new, and the
+   * validation rules for updates would be skipped.
    *
    * @param namespace the namespace of the objects that specify none
    */

@@ -55,6 +55,10 @@ final class ListBackupsCommand extends StoreCommand {
   private static final JsonObject CLEANUP =
       JsonObject.of("spec", JsonObject.of("ttlSecondsAfterFinished", JsonValue.of(60)));
 
+  /**
+   * The columns of the Job's rows. {@code line} identifies the cluster in which the data
+   * originated.
+   */
   private static final List<String> COLUMNS = List.of("id", "cluster", "state", "line", "records");
 
   @Parameters(paramLabel = "NAME", description = "Name of the cluster, which need not exist.")
@@ -111,6 +115,8 @@ final class ListBackupsCommand extends StoreCommand {
     }
     JsonObject cluster = stored.found().orElse(JsonObject.EMPTY);
     ClusterSpec database = ClusterSpec.read(cluster.map("spec"));
+    // The Job's pod inherits settings and labels from the database pods. Read the selectors of
+    // Services and PDBs, to omit the labels by which they would select the Job's pod.
     UnwatchedResources selectors =
         services
             .unwatched()
@@ -118,11 +124,14 @@ final class ListBackupsCommand extends StoreCommand {
     BackupJobSettings job =
         store.job().beside(database, InheritedLabels.ofJob(database, selectors, store.job()));
     List<List<String>> rows = new ArrayList<>();
+    // The result of a Job has a size limit, so each Job returns one page of backups. The next Job
+    // continues after the last ID of that page.
     while (true) {
       String jobName = "acko-list-" + UUID.randomUUID().toString().substring(0, 8);
       Optional<BackupId> last =
           rows.reversed().stream().findFirst().map(row -> new BackupId(row.getFirst()));
       JobTask task = new JobTask.Describe(last, confirm.map(BackupId::new));
+      // No resource owns this Job. The UID only becomes the label by which its pods are found.
       BackupJob.Owner owner = new BackupJob.Owner("", "", new Uid(jobName));
       JobResult result =
           run(
@@ -133,6 +142,7 @@ final class ListBackupsCommand extends StoreCommand {
             result instanceof JobResult.Failed(var why) ? why.message() : result.toString());
       }
       rows.addAll(page.rows());
+      // The count includes this page and all older backups, but not the earlier pages.
       if (page.rows().size() >= page.count() || page.rows().isEmpty()) {
         return print(rows, destination);
       }
@@ -144,6 +154,10 @@ final class ListBackupsCommand extends StoreCommand {
         env.environment().getOrDefault("ACKO_JOB_IMAGE", BackupJob.localImage(env.version())));
   }
 
+  /**
+   * Prints the backups. Returns exit code 1 if the backup in {@code --confirm} is not listed as
+   * good.
+   */
   private int print(List<List<String>> rows, BackupDestination store) {
     out().println("Backups in " + store.url() + ": " + rows.size());
     rows.addFirst(COLUMNS);

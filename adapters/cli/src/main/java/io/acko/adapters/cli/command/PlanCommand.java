@@ -97,6 +97,10 @@ public final class PlanCommand extends CliCommand {
     return simulate || from.isPresent();
   }
 
+  /**
+   * Returns the clusters in the input, and reports the objects that are not planned. Rejects a
+   * cluster whose Kubernetes namespace differs from {@code -n}.
+   */
   private List<InputCluster> clusters(List<ParsedResource> given, String namespace) {
     List<InputCluster> clusters = InputCluster.all(given, namespace, files.text());
     for (InputCluster cluster : clusters) {
@@ -131,8 +135,9 @@ public final class PlanCommand extends CliCommand {
   }
 
   /**
-   * Rejects an input with two different versions of a template. The last version would be used for
-   * both the current and the new spec.
+   * Rejects an input with two different versions of an AerospikeClusterTemplate. Otherwise the last
+   * version would be used for both the current and the new spec, and the plan would miss the
+   * change.
    */
   private static void requireOneVersionOfEachTemplate(List<ParsedResource> given) {
     Map<String, JsonObject> seen = new TreeMap<>();
@@ -320,6 +325,10 @@ public final class PlanCommand extends CliCommand {
     writer.text("", "simulation skipped: " + reason);
   }
 
+  /**
+   * Validates a cluster and its template, and prints the findings. Returns false if one is an
+   * error.
+   */
   private boolean isAllowed(InputCluster cluster, Optional<JsonObject> before) {
     List<ValidationResult> validated = cluster.validateWithTemplate(before);
     results.addValidated(validated);
@@ -343,8 +352,9 @@ public final class PlanCommand extends CliCommand {
   /** One spec change. {@code before} is empty for a new cluster. */
   private record Change(Optional<InputCluster> before, InputCluster after) {
     /**
-     * Returns the templates with which the simulation starts. The template that the cluster uses
-     * now has its current version. All other templates have their new version.
+     * Returns the template specs, by name, with which the simulation starts. A template can be in
+     * both the old and the new input. The old version is taken if the cluster uses that template
+     * before the change. For every other template, the new version is taken.
      */
     Map<String, JsonObject> templates() {
       Map<String, JsonObject> current =
@@ -396,7 +406,10 @@ public final class PlanCommand extends CliCommand {
     return changes;
   }
 
-  /** Pairs consecutive occurrences of the same cluster. */
+  /**
+   * Returns the changes when there is no {@code --from}. If a cluster occurs several times in the
+   * input, each occurrence is the current spec for the next one. A cluster that occurs once is new.
+   */
   private static List<Change> consecutive(List<InputCluster> given) {
     Map<Object, List<InputCluster>> byKey = new LinkedHashMap<>();
     given.forEach(one -> byKey.computeIfAbsent(one.key(), _ -> new ArrayList<>()).add(one));

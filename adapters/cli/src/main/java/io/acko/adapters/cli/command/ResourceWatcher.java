@@ -17,7 +17,10 @@ import picocli.CommandLine;
 final class ResourceWatcher {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-  /** Long enough for a restart of the API server. */
+  /**
+   * The watch fails if the resource cannot be read for this long. The time is enough for a restart
+   * of the API server.
+   */
   private static final Duration UNREADABLE_LIMIT = Duration.ofMinutes(1);
 
   private final Supplier<ReadResult<JsonObject>> reader;

@@ -34,6 +34,8 @@ final class RestartWaiter {
   private final String id;
   private final ProgressPrinter printer;
   private Duration lastUnblocked = Duration.ZERO;
+
+  /** The last known state, for the message after a timeout. */
   private String state = "the cluster could not be read";
 
   /**

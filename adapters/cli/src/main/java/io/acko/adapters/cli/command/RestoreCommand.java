@@ -93,6 +93,7 @@ public final class RestoreCommand extends StoreCommand {
       throw new UsageException(
           "select the backup with only one of --backup, --from and --schedule");
     }
+    // The URL of a backup is the URL of its store, followed by the backup ID. Separate the two.
     Optional<String> url = from.map(text -> text.replaceFirst("/+$", ""));
     Optional<String> id =
         url.map(text -> text.substring(text.lastIndexOf('/') + 1))

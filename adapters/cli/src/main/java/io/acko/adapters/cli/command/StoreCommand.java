@@ -28,8 +28,11 @@ import picocli.CommandLine.Option;
  */
 abstract class StoreCommand extends CliCommand {
   private static final Pattern URL = Pattern.compile("(s3|azure|pvc)://([^/]+)/*(.*?)/*");
+
+  /** For each URL scheme, the spec field that gets the first name after {@code ://}. */
   private static final Map<String, String> ROOT_FIELDS =
       Map.of("s3", "bucket", "azure", "container", "pvc", "claimName");
+
   static final String URL_FORMS =
       "s3://BUCKET/PREFIX, azure://CONTAINER/PREFIX or pvc://CLAIM/PREFIX";
   private static final DateTimeFormatter SUFFIX =
@@ -101,7 +104,12 @@ abstract class StoreCommand extends CliCommand {
     return Optional.of(JsonObject.of("destination", JsonObject.of(parts.group(1), store.build())));
   }
 
-  /** Passes the given settings, or else the spec of the schedule, to an action. */
+  /**
+   * Runs an action with the settings of the store, and returns the exit code.
+   *
+   * @param given the result of {@link #settingsOf}. If it is empty, the action gets the spec of the
+   *     schedule that {@code --schedule} names, or else of the cluster's only schedule
+   */
   int withSettings(
       Optional<JsonObject> given,
       CliServices services,
@@ -144,7 +152,8 @@ abstract class StoreCommand extends CliCommand {
   /** Creates a backup or restore, waits for it if requested, and returns the exit code. */
   int create(CliServices services, BackupKey key, JsonObject fields, WaitOptions wait) {
     Optional<Duration> timeout = wait.timeout();
-    // Read before creating. If the CRD is missing, only the error of the read explains this.
+    // Read before creating. If the CRD is not installed, both requests fail, but only the error of
+    // the read names that cause.
     Optional<String> error =
         services.backups().stored(key) instanceof ReadResult.Unknown<JsonObject>(String why)
             ? Optional.of(why)

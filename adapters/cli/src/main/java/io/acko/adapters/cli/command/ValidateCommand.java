@@ -81,6 +81,7 @@ public final class ValidateCommand extends CliCommand {
     return valid ? 0 : 1;
   }
 
+  /** Rejects a {@code --from} file that contains none of the acko.io objects to validate. */
   private void requireOneOf(List<ParsedResource> given, List<ParsedResource> stored) {
     if (from.isPresent()
         && given.stream()
@@ -101,6 +102,10 @@ public final class ValidateCommand extends CliCommand {
         .findFirst();
   }
 
+  /**
+   * Returns the current version of an object from {@code --from}, with defaults applied; empty if
+   * the object is new.
+   */
   private static Optional<JsonObject> before(
       OfflineValidator validator,
       List<ParsedResource> stored,

@@ -17,6 +17,7 @@ record FieldPrinter(String kind, SchemaFieldList fields, CrdField field) {
       writer.entry("one of", String.join(", ", field.allowedValues()));
     }
     field.limits().ifPresent(limits -> writer.entry("limits", limits));
+    // The effect of a change, such as a restart, can differ between the nested fields.
     boolean mixed = fields.effects(field).size() > 1;
     writer.entry(
         "on change", mixed ? "depends on the field, see below" : field.effect().description());

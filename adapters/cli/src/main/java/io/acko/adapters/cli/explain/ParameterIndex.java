@@ -11,8 +11,15 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Finds Aerospike parameters by path suffix, across all known server versions. */
+/**
+ * Finds Aerospike parameters by the end of their path, across all known server versions.
+ *
+ * <p>A path such as {@code network/heartbeat/interval} consists of a context (the enclosing
+ * sections) and a name. The argument {@code written} has the segments that the user typed, such as
+ * {@code [heartbeat, interval]}.
+ */
 final class ParameterIndex {
+  /** Separates the name of a section from its type, as in {@code storage-engine-memory}. */
   private static final String TYPED = "-";
 
   private final List<ParameterTable> tables =
@@ -39,7 +46,10 @@ final class ParameterIndex {
         .toList();
   }
 
-  /** Returns the newest version's parameters and then sections directly inside a context. */
+  /**
+   * Returns the names directly inside a context in the newest server version: first the parameters,
+   * then the sections. Enterprise-only names are omitted.
+   */
   List<String> inside(String context) {
     List<String> names = new ArrayList<>();
     newest.parameters().stream()
@@ -115,6 +125,12 @@ final class ParameterIndex {
     return true;
   }
 
+  /**
+   * Returns whether a segment that the user typed matches the segment {@code step} of a path.
+   * Except in the last segment, the user may omit a section's type or use its plural name.
+   *
+   * @param above the path before {@code step}
+   */
   private static boolean matchesSegment(
       String step, String written, String above, boolean last, ParameterTable table) {
     return step.equals(written)

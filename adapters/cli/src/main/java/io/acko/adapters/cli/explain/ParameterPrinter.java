@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 
-/** Prints the description of an Aerospike parameter, grouping server versions that agree. */
+/**
+ * Prints the description of an Aerospike parameter. Server versions that define the parameter in
+ * the same way share one block of the output.
+ */
 final class ParameterPrinter {
   private static final Properties MEANINGS = StatusGlossary.load("parameters.properties");
 
@@ -25,7 +28,8 @@ final class ParameterPrinter {
   private final String name;
 
   /**
-   * @param place {@code context/name}
+   * @param place the enclosing sections (the context) and the name of the parameter, such as {@code
+   *     network/heartbeat/interval}
    */
   ParameterPrinter(ParameterIndex names, String place) {
     this.names = names;
@@ -62,6 +66,10 @@ final class ParameterPrinter {
     return MEANINGS.getProperty(section + "/" + name, "");
   }
 
+  /**
+   * Groups the server versions by their definition of the parameter. The versions that do not have
+   * the parameter are under the empty key.
+   */
   private Map<Optional<ConfigParameter>, List<ServerVersion>> byFacts() {
     Map<Optional<ConfigParameter>, List<ServerVersion>> byFacts = new LinkedHashMap<>();
     for (ServerVersion version : ParameterTable.versions()) {

@@ -12,6 +12,7 @@ final class TopicPrinter {
    * unknown.
    */
   static boolean print(String name, TextWriter writer) {
+    // Each entry has the form: name,other name = what it is | what it means | what to do
     Properties entries = StatusGlossary.load("topics.properties");
     for (String names : entries.stringPropertyNames()) {
       for (String known : names.split(",", -1)) {

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** A setting or section with its line in the file. The translation edits the children in place. */
+/**
+ * A setting or section of an imported {@code aerospike.conf}, with its line number. The translation
+ * edits the children in place.
+ */
 record ConfEntry(int line, String name, String value, boolean isSection, List<ConfEntry> children) {
   static final String ENGINE = "storage-engine";
   static final long MIB = 1L << 20;
@@ -20,7 +23,8 @@ record ConfEntry(int line, String name, String value, boolean isSection, List<Co
 
   /** Returns the whole file as a section without a name. */
   static ConfEntry root(ConfFile file, String text) {
-    // Each item starts on a line of its own.
+    // The parsed items have no line numbers, but each item starts on its own line. So number them
+    // in order, and skip the lines that are empty or have only a comment or a closing brace.
     String[] lines = text.split("\n", -1);
     Iterator<Integer> starts =
         IntStream.rangeClosed(1, lines.length)
@@ -74,7 +78,10 @@ record ConfEntry(int line, String name, String value, boolean isSection, List<Co
     return get(key).isPresent();
   }
 
-  /** Returns the storage engine of a namespace, which the translation adds if it is missing. */
+  /**
+   * Returns the storage engine of a namespace. Throws if there is none, so {@link ConfTranslator}
+   * first adds an engine to each namespace that lacks one.
+   */
   ConfEntry engine() {
     return get(ENGINE).orElseThrow();
   }
@@ -89,7 +96,7 @@ record ConfEntry(int line, String name, String value, boolean isSection, List<Co
     return number("evict-indexes-memory-pct", 0) > 0 || engine().number("evict-used-pct", 0) > 0;
   }
 
-  /** Returns this section in the form of the domain. */
+  /** Converts this section to the type that the domain module uses, which has no line numbers. */
   ConfBlock toBlock() {
     return new ConfBlock(name, words(), children.stream().map(ConfEntry::toItem).toList());
   }
@@ -102,7 +109,10 @@ record ConfEntry(int line, String name, String value, boolean isSection, List<Co
     return value.isEmpty() ? List.of() : List.of(value.split(" ", -1));
   }
 
-  /** Writes an amount with the largest unit that divides it. */
+  /**
+   * Formats an amount in whole GiB ({@code 4G}) or whole MiB ({@code 512M}) if possible, and
+   * otherwise as a plain number.
+   */
   static String sizeText(long amount) {
     if (amount == 0 || amount % MIB != 0) {
       return Long.toString(amount);

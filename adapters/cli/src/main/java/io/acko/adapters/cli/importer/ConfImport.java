@@ -85,9 +85,12 @@ public record ConfImport(JsonObject cluster, List<Note> notes) {
   }
 
   /**
-   * Converts a validation finding to a note. An unknown setting becomes an error, because in an
-   * existing file it is more likely obsolete than new. Also, a new cluster runs no preflight that
-   * would test the setting on a real server.
+   * Converts a validation finding to a note.
+   *
+   * <p>Validation normally leaves it to the server to accept or reject an unknown setting. The
+   * import reports an error instead, because in an existing file the setting is more likely
+   * obsolete than new. Also, for a new cluster the operator starts no preflight pod that would test
+   * the setting first.
    */
   private static Note note(int line, ValidationFinding finding) {
     if (!finding.rule().equals(ConfigValidationResult.LEFT_TO_SERVER)) {

@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
  */
 public record ConfSource(String name, String text, ConfImport.Options options, List<String> notes) {
   /**
-   * A document marker, a top-level key or the start of JSON. An aerospike.conf has none of them.
+   * Detects YAML by a document marker, a top-level key or the start of a JSON object. A plain
+   * aerospike.conf has none of them.
    */
   private static final Pattern YAML =
       Pattern.compile("(?m)^(---|(- )?[\\w\"'.-]+:)(\\s|$)|^\\{\\s*[\\w\"]+\\s*:");
@@ -46,7 +47,7 @@ public record ConfSource(String name, String text, ConfImport.Options options, L
           file + ": " + conf.description(), conf.text(), old.complete(given), notes);
     }
     notes.addFirst(origin);
-    // With the empty lines, each setting has the line number that the user's editor shows.
+    // Prepend empty lines, so that each setting has the same line number as in the YAML file.
     return new ConfSource(file, "\n".repeat(conf.line()) + conf.text(), old.complete(given), notes);
   }
 
@@ -96,6 +97,10 @@ public record ConfSource(String name, String text, ConfImport.Options options, L
             + " is YAML, and none of its values is an aerospike.conf with a namespace; import the file that the old server runs with, for example: kubectl exec POD -- cat /etc/aerospike/aerospike.conf | acko import -");
   }
 
+  /**
+   * Returns whether each line of the configuration is also a line of the YAML file, as in a {@code
+   * |} block. This is not so in a quoted string with escaped line breaks.
+   */
   private static boolean isWrittenLineByLine(EmbeddedConf conf, String contents) {
     List<String> lines = conf.text().lines().map(String::strip).toList();
     return contents

@@ -52,7 +52,7 @@ final class ConfTranslator {
     return editor.hasRejected(line);
   }
 
-  /** Returns the spec around the translated configuration. */
+  /** Returns the cluster's spec, with {@code config} as its {@code aerospikeConfig}. */
   JsonObject spec(JsonObject config) {
     JsonObject requests = JsonObject.of("requests", JsonObject.of("memory", resources.memory()));
     return JsonObject.build()
@@ -68,6 +68,10 @@ final class ConfTranslator {
         .build();
   }
 
+  /**
+   * Applies {@code translations.properties} to a section and its subsections. A rule consists of an
+   * action and its argument: {@code drop REASON}, {@code rename NAME} or {@code move NAME}.
+   */
   private void applyRules(ConfEntry section, String prefix) {
     for (ConfEntry entry : List.copyOf(section.children())) {
       String path = prefix + entry.name();
@@ -84,6 +88,8 @@ final class ConfTranslator {
         case "move" -> {
           String last = section.get(entry.name()).orElseThrow().value();
           editor.remove(section, entry, "now " + rule[1] + " of each namespace");
+          // The last value of a setting counts. Insert this one first, so that a namespace keeps
+          // its own value.
           root.all("namespace").forEach(one -> one.children().addFirst(entry.as(rule[1], last)));
         }
         default -> applyRules(entry, path + "/");
@@ -123,6 +129,11 @@ final class ConfTranslator {
     }
   }
 
+  /**
+   * Returns the size of each new raw device, or 0 if the namespace has no device.
+   *
+   * @param growth the multiplier for the old size: 2 if a second replica was added, otherwise 1
+   */
   private long deviceBytes(ConfEntry namespace, int growth) {
     List<ConfEntry> devices = namespace.engine().all("device");
     if (devices.isEmpty()) {
@@ -138,7 +149,11 @@ final class ConfTranslator {
     return growth * options.deviceBytes().orElse(ConfEntry.GIB);
   }
 
-  /** Gives the storage engine its new type. Before 7.0, the default was memory. */
+  /**
+   * Sets the type of the storage engine. An engine with {@code data-in-memory true} becomes {@code
+   * storage-engine memory}. A namespace without an engine also gets that type, which was the
+   * default before 7.0.
+   */
   private void translateEngine(ConfEntry namespace) {
     ConfEntry old =
         namespace.get(ConfEntry.ENGINE).orElse(namespace.as(ConfEntry.ENGINE, "memory"));

@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What the YAML around a configuration states about the old cluster. A value is empty if the YAML
- * does not state it, or if it is ambiguous.
+ * The number of pods and the server version of the cluster that is imported. If its {@code
+ * aerospike.conf} is inside YAML, such as manifests or Helm values, the rest of that YAML may state
+ * them. A value is empty if the YAML does not state it, or if it is ambiguous.
  */
 record OldDeployment(Optional<Integer> pods, Optional<ServerVersion> version) {
   private static final List<String> WORKLOADS = List.of("StatefulSet", "Deployment");
@@ -25,6 +26,8 @@ record OldDeployment(Optional<Integer> pods, Optional<ServerVersion> version) {
   /**
    * Reads the size and version from the chart values next to a configuration, or from the workload
    * that mounts the configuration.
+   *
+   * @param copies all occurrences of the same {@code aerospike.conf} in the documents
    */
   static OldDeployment of(List<EmbeddedConf> copies, List<ParsedResource> documents) {
     if (copies.size() == 1 && copies.getFirst().document().kind().isEmpty()) {
@@ -74,9 +77,13 @@ record OldDeployment(Optional<Integer> pods, Optional<ServerVersion> version) {
     return notes;
   }
 
-  /** The chart stable/aerospike has replicaCount, and aerospike/aerospike has dbReplicas. */
+  /**
+   * Reads Helm values. The number of pods is {@code replicaCount} in the chart stable/aerospike,
+   * and {@code dbReplicas} in the chart aerospike/aerospike.
+   */
   private static OldDeployment ofChartValues(EmbeddedConf conf) {
-    // The values of a subchart are nested, and the top level then describes another application.
+    // Read the values at the same level as the configuration. If Aerospike is a subchart, the top
+    // level describes another application.
     List<String> path = List.of(conf.path().split("\\.", -1));
     JsonObject values = conf.document().object();
     for (String parent : path.subList(0, path.size() - 1)) {

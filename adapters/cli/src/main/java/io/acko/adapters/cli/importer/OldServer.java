@@ -28,8 +28,9 @@ record OldServer(ServerVersion oldest, ServerVersion newest) {
     if (dated.isImpossible()) {
       return ANY;
     }
-    // Servers 4.2 to 6.4 require memory-size, which limits the range to 6.4. A file without such an
-    // old setting is therefore assumed to be from 7.0 or later.
+    // Servers 4.2 to 6.4 require memory-size, and later servers reject it. So a file from those
+    // servers always gives a range that ends at 6.4 or earlier. Any other file is assumed to be
+    // from 7.0 or later.
     return dated.isUpTo("6.4") ? dated : dated.and(range("7.0.."));
   }
 
@@ -48,6 +49,7 @@ record OldServer(ServerVersion oldest, ServerVersion newest) {
    * only may have had that default, records a note instead.
    */
   void addDefault(ConfEntry section, String name, ConfEditor editor) {
+    // An entry such as "4.1 4G" means that the default was 4G up to server 4.1.
     String[] fact = FACTS.getString("default/" + name).split(" ", 2);
     String last = fact[0];
     ConfEntry setting = section.as(name, fact[1]);
@@ -77,6 +79,7 @@ record OldServer(ServerVersion oldest, ServerVersion newest) {
     }
   }
 
+  /** Returns the versions that accept all settings in a section and its subsections. */
   private static OldServer accepting(ConfEntry section, String prefix) {
     OldServer servers = ANY;
     for (ConfEntry entry : section.children()) {
@@ -86,6 +89,7 @@ record OldServer(ServerVersion oldest, ServerVersion newest) {
     return servers;
   }
 
+  /** Returns the versions that accept one setting, such as {@code namespace/memory-size}. */
   private static OldServer accepting(String path) {
     boolean isKnown = !path.startsWith("default/") && FACTS.containsKey(path);
     return isKnown ? range(FACTS.getString(path)) : ANY;
@@ -98,6 +102,7 @@ record OldServer(ServerVersion oldest, ServerVersion newest) {
         ends[1].isEmpty() ? ANY.newest : version(ends[1]));
   }
 
+  /** Returns the versions that are in both ranges. */
   private OldServer and(OldServer other) {
     return new OldServer(
         oldest.compareTo(other.oldest) > 0 ? oldest : other.oldest,

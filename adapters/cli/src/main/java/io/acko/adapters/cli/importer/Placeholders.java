@@ -22,12 +22,17 @@ final class Placeholders {
               "<%.*?%>", // ERB
               "<[\\w-]+>|(__|%|@)[A-Z][A-Z0-9_]*\\1")); // markers for sed
 
-  /** The characters that would end a token, and the private-use characters that stand for them. */
+  /** The characters at which the parser would split a placeholder into several tokens. */
   private static final String SYNTAX = "{} ";
 
+  /**
+   * The Unicode private-use characters that replace those of {@link #SYNTAX}, in the same order.
+   */
   private static final String MASKS = "\uE001\uE002\uE003";
 
-  /** The import replaces the paths in these settings. */
+  /**
+   * The settings that may contain a placeholder, because the import replaces their paths anyway.
+   */
   private static final List<String> PATHS = List.of("file", "device");
 
   private Placeholders() {}

@@ -27,8 +27,11 @@ final class PodResources {
   }
 
   /**
-   * Adds the storage and memory of a namespace, and replaces its file and device paths. Shadow
-   * files and shadow devices are dropped, because a PVC outlives its Kubernetes node.
+   * Adds the storage and memory of a namespace, and replaces its file and device paths.
+   *
+   * <p>A {@code file} or {@code device} setting can have a second path, the shadow, which keeps a
+   * copy in case the local disk is lost. The shadow is dropped, because a PVC outlives its
+   * Kubernetes node.
    */
   void add(ConfEntry namespace, long deviceBytes) {
     ConfEntry engine = namespace.engine();
@@ -70,7 +73,7 @@ final class PodResources {
     return quantity(Sizing.memoryBytes(namespaces));
   }
 
-  /** Explains the sizes of the volumes that neither the file nor an option states. */
+  /** Records a note about the file system volume, whose size the import has chosen itself. */
   void explainVolumes() {
     if (fileBytes > 0) {
       editor.note(

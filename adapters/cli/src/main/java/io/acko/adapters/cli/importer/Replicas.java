@@ -27,7 +27,10 @@ final class Replicas {
   private final ConfEditor editor;
   private final int size;
 
-  /** Reads the file before its heartbeat settings are dropped. */
+  /**
+   * Uses the given number of pods, or else derives the number from the heartbeat seeds and
+   * replication factors in the file. Call this before the translation drops the heartbeat settings.
+   */
   Replicas(ConfEntry root, Optional<Integer> givenSize, ConfEditor editor) {
     this.editor = editor;
     this.size = givenSize.orElseGet(() -> chooseSize(root, editor));
@@ -47,8 +50,10 @@ final class Replicas {
   }
 
   /**
-   * Adjusts the replication factor of a namespace. Returns 2 if the factor was raised from 1 to 2,
-   * so that each node must hold twice as much data. Otherwise returns 1.
+   * Adjusts the replication factor of a namespace to the number of pods. A factor above that number
+   * is lowered. With several pods, a factor of 1 is raised to 2, unless the namespace is a cache.
+   *
+   * @return the multiplier for the storage of each node: 2 if the factor was raised, otherwise 1
    */
   int fit(ConfEntry namespace) {
     ConfEntry source = namespace.get(FACTOR).orElse(namespace);

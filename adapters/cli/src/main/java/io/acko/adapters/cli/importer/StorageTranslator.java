@@ -10,8 +10,9 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Translates the sizes and thresholds of one namespace, so that it holds as much as on the old
- * server and evicts at the same amount of data.
+ * Translates the sizes and thresholds of one Aerospike namespace for {@code acko import}. On the
+ * new server, the namespace should hold as much data as on the old server, and start to evict
+ * records at the same amount of data.
  */
 final class StorageTranslator {
   private static final String MEMORY_SIZE = "memory-size";
@@ -24,7 +25,11 @@ final class StorageTranslator {
   private static final String FILESIZE = "filesize";
   private static final long MIN_DATA_SIZE = 512 * MIB;
   private static final long MIN_FILESIZE = 128 * MIB;
+
+  /** The old server's default for {@code stop-writes-pct}. */
   private static final int OLD_MEMORY_STOP_PERCENT = 90;
+
+  /** The old server's default for {@code post-write-queue}. */
   private static final int OLD_CACHED_BLOCKS = 256;
 
   /**
@@ -82,8 +87,8 @@ final class StorageTranslator {
   }
 
   /**
-   * Rejects a namespace without a size. Admission would default to the smallest size, which may not
-   * hold the old data.
+   * Rejects a namespace without a size. Otherwise the admission webhook would fill in the smallest
+   * size, which may not hold the old data.
    */
   private void rejectMissingSize() {
     String advice =
@@ -133,6 +138,7 @@ final class StorageTranslator {
         leastAboveZero(
             percentOf(memory, namespace.number(MEMORY_STOP, OLD_MEMORY_STOP_PERCENT)),
             percentOf(disk, oldDiskLimitPercent()));
+    // The bytes of data that the new storage must hold.
     long held = Math.max(stopsAt, evictsAt);
 
     editor.add(
@@ -149,6 +155,8 @@ final class StorageTranslator {
         engine,
         setting,
         "dropped, because the server now needs as much memory as its storage is large");
+    // Set the minimum size first, because Sizing uses the configured size as its lower bound. The
+    // calculated size then replaces this entry.
     ConfEntry smallest = source.as(setting, files > 0 ? MIN_FILESIZE : MIN_DATA_SIZE);
     engine.children().add(smallest);
     long total = Sizing.storageBytes(limits(), held, Math.clamp(engine.number(DEFRAG, 0), 10, 90));
@@ -191,8 +199,12 @@ final class StorageTranslator {
   }
 
   /**
-   * Returns the bytes of file storage that the data of a server up to 7.0 needs now; otherwise 0.
-   * Since 7.1, a write block has 8 MiB, so the reserved blocks take a large part of a small file.
+   * Returns the total file size, in bytes, that the new server needs to hold as much data as the
+   * old server. This can exceed the old size: since 7.1, a write block has 8 MiB, so the blocks
+   * that the server reserves take a large part of a small file.
+   *
+   * <p>Returns 0 if the old server may be newer than 7.0, or if the namespace has no file or no
+   * valid {@code filesize}.
    */
   private long neededForFiles() {
     if (!server.isUpTo("7.0") || !engine.has("file") || engine.number(FILESIZE, 0) == 0) {
@@ -205,6 +217,10 @@ final class StorageTranslator {
     return Sizing.storageBytes(limits, held, 100);
   }
 
+  /**
+   * Estimates the disk usage, in percent, at which the old server stopped writes. Writes stopped
+   * when too much space was used or too little was available, whichever came first.
+   */
   private long oldDiskLimitPercent() {
     long used =
         engine.number(

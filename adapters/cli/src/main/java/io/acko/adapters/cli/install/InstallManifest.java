@@ -36,7 +36,8 @@ public record InstallManifest(Installer.Settings settings) {
   }
 
   private String filled(String file) {
-    // An empty selector would conflict with AKS, which sets this field.
+    // If all namespaces are watched, omit the webhook's namespaceSelector. Azure Kubernetes Service
+    // (AKS) sets this field itself, and an empty selector would conflict with its value.
     return fill(
         settings.watchedNamespaces().isEmpty()
             ? text(file).replace(NAMESPACE_SELECTOR, "")
@@ -66,6 +67,7 @@ public record InstallManifest(Installer.Settings settings) {
         + "]}]}";
   }
 
+  /** Returns a webhook's {@code clientConfig}: the configured URL, or else the webhook Service. */
   private String client(String path) {
     return settings
         .webhookUrl()

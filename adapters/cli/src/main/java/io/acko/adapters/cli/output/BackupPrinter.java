@@ -38,7 +38,10 @@ public final class BackupPrinter {
         .formatted(backup.name(), RelativeTime.of(backup.startTime(), now), backup.location());
   }
 
-  /** Prints the schedules, the newest backups and restores, and all that are unfinished. */
+  /**
+   * Prints all schedules, and the newest backups and restores. An older backup or restore is
+   * printed only if it has not finished.
+   */
   static void print(Reading<List<JsonObject>> resources, Instant now, TextWriter out) {
     switch (resources) {
       case Reading.Unknown<List<JsonObject>>(String why) -> {

@@ -49,6 +49,9 @@ final class ForecastPrinter {
   /**
    * Prints the forecast for one step. The steps of a rollout are similar, so a usage is printed
    * again only if it is higher than in the earlier steps.
+   *
+   * @param highest the highest percentage printed so far for each kind of step and limit. This
+   *     method updates the map
    */
   private static void printStep(TextWriter writer, Assessment step, Map<List<?>, Long> highest) {
     List<Usage> peaks = step.expected().peaks();
@@ -83,7 +86,10 @@ final class ForecastPrinter {
     }
   }
 
-  /** Returns whether the namespace would evict, or stop writes, at this limit before any other. */
+  /**
+   * Returns whether no other limit of the same Aerospike namespace is closer to being reached.
+   * Limits that evict records and limits that stop writes are compared separately.
+   */
   private static boolean isNearest(Usage usage, List<Usage> all) {
     return all.stream()
         .filter(
@@ -92,6 +98,10 @@ final class ForecastPrinter {
         .noneMatch(other -> other.ratio() > usage.ratio());
   }
 
+  /**
+   * Prints the restarts that need a hold. While a pod is away, the other Aerospike nodes normally
+   * copy its records. If the copies would not fit, the nodes hold (pause) migrations instead.
+   */
   void printHolds(TextWriter writer) {
     List<PlannedHold> holds = preview.forecast().holds();
     if (holds.isEmpty()) {
@@ -188,13 +198,14 @@ final class ForecastPrinter {
   }
 
   /**
-   * Returns the verdict for a change that would not wait. Such a change can still reach a limit,
-   * because the operator may proceed in these cases:
+   * Returns the verdict for a change that would not wait. The operator normally waits if a change
+   * would reach a capacity limit, but it may proceed in the following cases. The verdict then names
+   * the limit.
    *
    * <ul>
-   *   <li>The restart adds room.
+   *   <li>The restart adds capacity.
    *   <li>The user has consented.
-   *   <li>A cache evicts records.
+   *   <li>The Aerospike namespace is a cache, and evicts records.
    *   <li>The limit is also reached without the change.
    * </ul>
    */

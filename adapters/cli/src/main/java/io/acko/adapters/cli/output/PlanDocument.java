@@ -156,6 +156,7 @@ public final class PlanDocument {
         .build();
   }
 
+  /** Describes a hold: the other Aerospike nodes pause migrations while one pod restarts. */
   private static JsonObject hold(PlannedHold hold) {
     return JsonObject.build()
         .put("pod", hold.pod())

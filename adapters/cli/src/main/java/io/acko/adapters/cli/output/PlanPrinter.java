@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 
 /** Prints a change preview: the spec diff, the planned steps, the effect on pods and the risks. */
 public final class PlanPrinter {
+  /** The maximum number of changed fields that are listed for one updated object. */
   private static final int PATHS = 4;
 
   private final ChangePreview preview;
@@ -87,7 +88,10 @@ public final class PlanPrinter {
     forecast.printVerdict(writer);
   }
 
-  /** Before a change that risks data or stops a pod, shows what a restore would bring back. */
+  /**
+   * Prints the last backup of a live cluster, and the command to take a new backup. Prints nothing
+   * unless the preview has a risk or the change stops a pod.
+   */
   private void lastBackup(TextWriter writer) {
     boolean risky =
         !preview.risks().isEmpty() || preview.pods().stream().anyMatch(PodImpact::stops);
@@ -166,6 +170,10 @@ public final class PlanPrinter {
             .toList());
   }
 
+  /**
+   * Returns the label for the effect of changing a field. The label is "varies" if the field and
+   * its nested fields do not all have the same effect.
+   */
   private static String effect(SchemaFieldList fields, String path) {
     Optional<CrdField> field = fields.find(path).or(() -> fields.enclosingFreeFormField(path));
     return field
@@ -195,7 +203,8 @@ public final class PlanPrinter {
     if (steps.isEmpty() && awaited.isEmpty()) {
       writer.line("  has nothing to do");
     }
-    // Every edit waits until the status has the new generation, so this is not shown as a wait.
+    // After every spec change, the operator waits until it has recorded the new generation in the
+    // status. This is routine, so it is not printed as a wait.
     List<WaitReason> shown =
         awaited.stream().filter(one -> one.reason() != Reason.GENERATION_NOT_OBSERVED).toList();
     if (steps.isEmpty() && shown.size() < awaited.size()) {

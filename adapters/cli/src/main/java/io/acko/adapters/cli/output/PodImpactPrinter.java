@@ -19,6 +19,8 @@ record PodImpactPrinter(ChangePreview preview) {
 
   void print(TextWriter writer) {
     writer.section("effect on pods");
+    // Pods with the same action and reasons share a row. The key is the action, followed by the
+    // reasons.
     Map<List<String>, List<String>> groups = new LinkedHashMap<>();
     for (PodImpact pod : preview.pods()) {
       List<String> what = new ArrayList<>(List.of(label(pod.action())));
@@ -51,6 +53,11 @@ record PodImpactPrinter(ChangePreview preview) {
                         + "applied one"));
   }
 
+  /**
+   * Prints the changed parameters and the commands that can apply them to a running server.
+   *
+   * @param sent whether the operator would send these commands instead of restarting the pods
+   */
   private void change(TextWriter writer, ConfigChangeSet change, boolean sent) {
     for (ParameterChange one : change.changes()) {
       writer.item(

@@ -56,9 +56,11 @@ public final class ProgressPrinter {
   }
 
   /**
-   * Returns the cluster's main problem, or else its current step. The waits that occur in every
-   * restart are summarized. A capacity warning does not replace the current step, because it can
-   * last for months and stops no change.
+   * Returns the cluster's main problem, or else the operator's current step. If that step is a wait
+   * that occurs in every restart, a short summary replaces its message.
+   *
+   * <p>A capacity warning does not count as a problem here, because it can last for months and
+   * stops no change.
    */
   public static String reason(ClusterStatus status) {
     Headline headline = Headline.of(status);

@@ -53,6 +53,10 @@ final class SpecDiffPrinter {
     return paths;
   }
 
+  /**
+   * Adds to {@code paths} each field at or below {@code path} whose desired value differs from the
+   * observed value. The annotation with the manifest's hash is skipped.
+   */
   private static void below(
       String path, JsonValue observed, JsonValue desired, List<String> paths) {
     switch (desired) {
@@ -77,6 +81,10 @@ final class SpecDiffPrinter {
     }
   }
 
+  /**
+   * Compares each desired list item with the observed item that has the same {@link #key}, or else
+   * with the observed item at the same position.
+   */
   private static void items(
       String path, JsonArray observed, JsonArray desired, List<String> paths) {
     for (int i = 0; i < desired.items().size(); i++) {

@@ -32,8 +32,9 @@ import java.util.stream.Stream;
 /**
  * Prints the status of one cluster for a terminal.
  *
- * <p>The phase and the conditions are printed as stored, because {@link ClusterStatus} drops those
- * that only the Go operator or a newer version of this operator defines.
+ * <p>The phase and the conditions are printed from the stored JSON. The Go operator or a newer
+ * version of this operator may have written a phase or condition that this version does not know,
+ * and the parsed {@link ClusterStatus} omits such values.
  */
 public final class StatusPrinter {
   private static final int MAX_EVENTS = 8;
@@ -178,8 +179,8 @@ public final class StatusPrinter {
   }
 
   /**
-   * Prints the problem and the recommended action. A long message is printed after the action. It
-   * is not shortened, because any part of it may name the cause.
+   * Prints the message of the problem and then the recommended action. If the message is long, the
+   * action comes first. The message is never shortened, because any part of it may name the cause.
    */
   private static void problem(TextWriter out, Headline headline) {
     String action = headline.action().orElseThrow();
