@@ -183,8 +183,13 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
 
   /** Returns whether the spec would restart pods of the rack with a revision that never ran. */
   private static boolean isUntested(ObservedCluster observed, RackTopology topology, Rack rack) {
+    // If a user has scaled the StatefulSet to zero, the operator restores its pods. They would all
+    // start with the change at once, so the change still needs its test.
     Optional<ObservedObject> set =
-        topology.forRack(rack.id()).filter(one -> one.replicas() > 0).map(RackStatefulSet::object);
+        topology
+            .forRack(rack.id())
+            .filter(one -> one.replicas() > 0 || one.stableReplicas() > 0)
+            .map(RackStatefulSet::object);
     if (set.isEmpty()) {
       return false;
     }

@@ -35,11 +35,11 @@ public final class SchedulingCheck {
   /** The scheduling constraints of a rack, before and after the spec change. */
   record Change(RackStatefulSet set, SchedulingConstraints before, SchedulingConstraints after) {
     /**
-     * Returns the pods that the change would restart. That excludes the pods that a scale-down
-     * removes.
+     * Returns the pods that the change would restart. That includes the pods that the operator
+     * restores after a manual scale-down, and excludes the pods that a smaller size removes.
      */
     List<String> pods() {
-      return set.pods().stream().limit(set.target()).toList();
+      return set.retainedPods().stream().limit(set.target()).toList();
     }
   }
 

@@ -69,7 +69,7 @@ class PreflightPodPolicyTest {
   @Test
   void needsNoPreflightWithoutPods() {
     PreflightFixture test = PreflightFixture.upgrading();
-    test.cluster.replicas("demo-0", 0);
+    test.cluster.scaledDownTo("demo-0", 2).scaledDownTo("demo-0", 1).scaledDownTo("demo-0", 0);
 
     assertThat(test.preflights()).isEmpty();
   }

@@ -72,6 +72,14 @@ class SchedulingCheckTest {
   }
 
   @Test
+  void checksThePodsThatReturnAfterAManualScaleDownToZero() {
+    change("nodeSelector: {zone: typo}").cluster.replicas("demo-0", 0);
+
+    assertThat(test.preflights()).hasSize(1);
+    assertThat(waitMessage()).contains("{zone=typo}");
+  }
+
+  @Test
   void rollsWithoutRoomForThePreflightPod() {
     change(MEMORY.formatted("14Gi")).withPod(NO_ROOM).withReadySmallPod();
     assertThat(result()).isInstanceOf(PolicyResult.InSync.class);
