@@ -7,7 +7,6 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.ReplicatedStorage;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -124,9 +123,7 @@ public record RequiredMembers(List<String> pods, int count) {
             .filter(pod -> ClusterPvcs.hasCurrentVolume(observed, pod))
             .sorted()
             .toList();
-    Collection<Integer> factors =
-        podsWithVolume.isEmpty() ? List.of() : protectedFactors(context).values();
-    if (factors.isEmpty()) {
+    if (podsWithVolume.isEmpty() || protectedFactors(context).isEmpty()) {
       return Optional.empty();
     }
     Optional<RequiredMembers> published =
@@ -139,10 +136,10 @@ public record RequiredMembers(List<String> pods, int count) {
           published.get().pods.stream().filter(podsWithVolume::contains).toList();
       return among(remaining, published.get().count);
     }
+    // The former cluster may have been deleted while one PVC was empty or outdated. The PVCs do not
+    // show which one, so all pods are required until the new cluster has been stable once.
     boolean isRecreated = context.topology().statefulSets().isEmpty();
-    return isRecreated
-        ? among(podsWithVolume, podsWithVolume.size() - Collections.min(factors) + 1)
-        : Optional.empty();
+    return isRecreated ? among(podsWithVolume, podsWithVolume.size()) : Optional.empty();
   }
 
   /**

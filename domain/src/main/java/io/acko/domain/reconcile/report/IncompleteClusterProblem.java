@@ -2,6 +2,7 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.MinClusterSize;
+import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RequiredMembers;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -65,7 +66,7 @@ final class IncompleteClusterProblem {
     return Optional.of(
         problem(
             observed,
-            waitingFor(observed, minimum, required),
+            waitingFor(observed, cause(context, minimum), required),
             "bring the missing pods back. Only if a volume is permanently lost, give up its records by deleting its PVC and its pod"));
   }
 
@@ -87,16 +88,23 @@ final class IncompleteClusterProblem {
         .toList();
   }
 
+  private static String cause(SafetyContext context, MinClusterSize minimum) {
+    if (minimum.required().isEmpty()) {
+      return "the spec sets min-cluster-size to " + minimum.size();
+    }
+    return RecordHolders.latest(context).isPresent()
+        ? "some stored records have no current copy on a running server"
+        : "some records may be stored only on the PVCs of pods that are not running";
+  }
+
   private static String waitingFor(
-      ObservedCluster observed, MinClusterSize minimum, RequiredMembers required) {
+      ObservedCluster observed, String cause, RequiredMembers required) {
     List<String> absent = required.absent(observed);
     int needed = required.count() - (required.pods().size() - absent.size());
     List<String> heldBack = heldBack(observed, required);
     return "The cluster refuses clients, because %s. It waits for %s%s%s"
         .formatted(
-            minimum.required().isPresent()
-                ? "some stored records have no current copy on a running server"
-                : "the spec sets min-cluster-size to " + minimum.size(),
+            cause,
             needed < absent.size() ? needed + " of these pods: " : "",
             String.join(", ", absent),
             heldBack.isEmpty()

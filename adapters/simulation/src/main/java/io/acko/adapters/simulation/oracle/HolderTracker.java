@@ -66,6 +66,9 @@ public final class HolderTracker implements Oracle, MeshListener {
   private boolean minimumMayBeTooLow;
   private boolean policyOutdated;
 
+  /** Whether the resource was deleted, and its successor has not recorded a stable cluster yet. */
+  private boolean historyDeleted;
+
   /**
    * Whether, at the last sample, the connected servers had a copy of every record, or all absent
    * holders had been erased.
@@ -119,6 +122,19 @@ public final class HolderTracker implements Oracle, MeshListener {
     return volumesOf(leftBehind.stream().takeWhile(one -> !group.contains(one)).toList());
   }
 
+  /**
+   * Returns whether the cluster was created again, and this group lacks some of its pods. The
+   * record of which PVCs were complete was deleted with the former resource, so no operator could
+   * know that the group has every record.
+   */
+  boolean lacksPodsOfRecreatedCluster(List<Server> group) {
+    return historyDeleted
+        && group.size()
+            < store.list(Kinds.STATEFUL_SET).stream()
+                .mapToInt(set -> set.spec().integer("replicas").orElse(0))
+                .sum();
+  }
+
   boolean hasJoiners() {
     return !joiners.isEmpty();
   }
@@ -167,6 +183,16 @@ public final class HolderTracker implements Oracle, MeshListener {
   @Override
   public void changed(StoreChange change) {
     policyOutdated |= change.isOf(Kinds.CLUSTER) || change.isOf(Kinds.STATEFUL_SET);
+    if (!change.isOf(Kinds.CLUSTER)) {
+      return;
+    }
+    if (change.isRemoved()) {
+      historyDeleted = true;
+    } else if (historyDeleted
+        && change.after().clusterStatus().operatorState().disruption().lastStable().isPresent()) {
+      historyDeleted = false;
+      unobservedChange = Optional.of(engine.now());
+    }
   }
 
   @Override

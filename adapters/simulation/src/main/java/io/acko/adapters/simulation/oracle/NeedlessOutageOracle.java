@@ -19,7 +19,7 @@ import java.util.Optional;
  * stable cluster has a failure. If a failure coincides with a change of members, the operator may
  * have to lower the minimum first, and gets the time of an {@link OperatorReaction} for that.
  * Nothing is checked while the cluster hibernates or resumes, or while the spec sets its own {@code
- * min-cluster-size}.
+ * min-cluster-size}. A cluster that was created again on its old PVCs may wait for all its pods.
  */
 public final class NeedlessOutageOracle implements Oracle, MeshListener {
   /** Servers that start together need this long to find each other. */
@@ -106,6 +106,7 @@ public final class NeedlessOutageOracle implements Oracle, MeshListener {
     List<Server> group = server.connectedServers();
     return !group.isEmpty()
         && server.minClusterSize() > group.size()
+        && !tracker.lacksPodsOfRecreatedCluster(group)
         && (lastDisturbance.isEmpty() ? tracker.isComplete(group) : tracker.isKnownComplete(group));
   }
 

@@ -100,6 +100,23 @@ class IncompleteClusterTest {
   }
 
   @Test
+  void clusterIsRecreatedWhileOnePvcIsEmpty() {
+    cluster.spec().retainPvcs(true);
+    start(2);
+    stop(FIRST, SECOND);
+    replaceWithPvc(FIRST);
+    cluster.advance(Duration.ofMinutes(1));
+    env.user().deleteCluster();
+    cluster.await(() -> env.user().isGone() && cluster.pods().isEmpty());
+
+    env.user().applySpec();
+
+    assertRefusesService();
+    assertThat(problem(INCOMPLETE).orElseThrow().message()).contains("It waits for " + SECOND);
+    assertRecoversUnharmed();
+  }
+
+  @Test
   @Tag("full")
   void clusterIsRecreatedWithFewerPodsThanPvcs() {
     cluster.spec().retainPvcs(true);
