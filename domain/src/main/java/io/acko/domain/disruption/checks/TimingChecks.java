@@ -24,8 +24,9 @@ final class TimingChecks {
   static List<String> checkNoOtherDisruption(SafetyContext context) {
     List<String> failures = new ArrayList<>();
     List<Disruption> started = context.operatorState().journal().started();
-    // An unfinished restart or repair normally blocks. It does not if the new disruption may be
-    // needed to finish it, by stopping the same pod again or by ending stalled migrations.
+    // An unfinished restart or repair normally blocks a new disruption. There are two exceptions,
+    // without which the earlier one might never finish: the new disruption stops the same pod
+    // again, or the new disruption ends stalled migrations.
     boolean repairs =
         context.effect().endsStall()
             || (!context.targets().isEmpty()

@@ -41,10 +41,12 @@ import java.util.Set;
  *   <li><b>Confirm.</b> A later reconcile runs all checks again. The steps are returned if the
  *       checks pass, the pod UIDs and the cluster key equal the recorded ones, and the delay in
  *       {@link io.acko.domain.disruption.ReconcileDelays} has elapsed. If a recorded value differs,
- *       the first phase starts again. The delay usually counts from the time at which the operator
- *       first read this cluster key. It can therefore elapse during the migrations after the
- *       previous restart (ADR 0018). {@link DisruptionCheckResult} has the exceptions.
+ *       the first phase starts again.
  * </ol>
+ *
+ * <p>The delay usually starts before the first phase, when the operator first reads the current
+ * cluster key. In a rolling restart, the delay can thus elapse during the migrations that follow
+ * the previous pod (ADR 0018). {@link DisruptionCheckResult} has the exceptions.
  *
  * <p>One check is not enough, because the other nodes report the old cluster key for up to 2.9 s
  * after a node has stopped. The record is kept in the status so that a new leader knows which pods
@@ -191,8 +193,8 @@ public final class DisruptionPlanner {
     Set<SafetyCheck> checks = EnumSet.noneOf(SafetyCheck.class);
     List<String> shown = new ArrayList<>();
     for (FailedSafetyCheck blocker : blockers) {
-      // For the first message of a check, the limit applies to the number of earlier checks. For
-      // further messages, it applies to the number of messages shown.
+      // The first message of a check is shown unless too many other checks precede it. A further
+      // message of the same check is shown only while the summary has room.
       int before = checks.add(blocker.check()) ? checks.size() - 1 : shown.size();
       if (before < MAX_REPORTED_BLOCKERS) {
         shown.add(blocker.message());

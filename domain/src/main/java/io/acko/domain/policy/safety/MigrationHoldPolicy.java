@@ -69,8 +69,10 @@ public final class MigrationHoldPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Returns whether the pod already has the desired setting. A pod's copy of the ConfigMap can be a
-   * minute old, so a hold counts only if it is in the pod's annotation.
+   * Returns whether the pod already has the desired setting. A pod takes the setting from its
+   * annotation, or from the ConfigMap if it has no annotation. The pod's copy of the ConfigMap can
+   * be a minute old, so the operator never relies on that copy for a hold. A pod without the
+   * annotation therefore matches only if no hold is desired and the ConfigMap sets none.
    */
   private static boolean has(ObservedCluster observed, ObservedPod pod, Duration deadline) {
     return pod.migrationHold()

@@ -77,6 +77,8 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
 
   private static Optional<DynamicConfigPlan> of(
       ObservedCluster observed, ClusterSpec applied, PodRevisionComparison revisions) {
+    // Each pod gets at most one target. The result of target() has the highest priority, then
+    // that of superseded(), and then that of higherLimits().
     SortedMap<String, Target> targets = new TreeMap<>();
     StringBuilder request = new StringBuilder();
     for (RackStatefulSet set : RackTopology.of(observed).statefulSets()) {
@@ -170,9 +172,11 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
    * Returns the higher capacity limits to set on a pod whose configuration is unknown.
    *
    * <p>If a pod restarted between two edits, the status does not record its configuration. The
-   * desired limits are therefore compared with the limits that its server reports. A limit that
-   * already has the desired value is included too, because the operator would roll it back if it
-   * disappeared from the plan.
+   * desired limits are therefore compared with the limits that its server reports.
+   *
+   * <p>When a setting disappears from the plan of an unfinished change, the operator restores its
+   * old value. To prevent that, the result also includes each limit that already has the desired
+   * value.
    */
   private static Optional<Target> higherLimits(
       ObservedCluster observed, ClusterSpec applied, Rack rack, ObservedPod pod) {
