@@ -47,8 +47,9 @@ final class RestorePolicy {
 
   /**
    * How long before its next attempt a restore with an open circuit breaker counts as in progress
-   * again. Until then, other backups and restores need not wait for it. This time is longer than
-   * the lag of the operator's cache, so that no other Job starts together with the attempt.
+   * again. Until then, other restores need not wait for it, and backups wait only if it may have
+   * left partial data. This time is longer than the lag of the operator's cache, so that no other
+   * Job starts together with the attempt.
    */
   private static final Duration BEFORE_TRIAL = Duration.ofSeconds(30);
 

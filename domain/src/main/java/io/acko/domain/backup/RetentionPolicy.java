@@ -28,9 +28,9 @@ final class RetentionPolicy {
    * Returns a value that changes whenever the store has to be listed again. That is so after a new
    * backup, a confirmation by the user, or a change of the schedule's spec.
    *
-   * <p>Every backup of the cluster in this store counts, even if this schedule did not create it.
-   * The newest backup may lack data, and the user must then confirm it before any backup is
-   * deleted.
+   * <p>Every AerospikeBackup of the cluster for this store counts, even if this schedule did not
+   * create it. The newest backup may lack data, and the user must then confirm it before any backup
+   * is deleted.
    */
   static Optional<String> trigger(BackupResource.Schedule schedule, BackupObservation observed) {
     Optional<String> store = schedule.spec().backup().destination().map(BackupDestination::url);

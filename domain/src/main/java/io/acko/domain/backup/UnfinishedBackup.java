@@ -83,8 +83,8 @@ record UnfinishedBackup(BackupResource.Backup backup, Instant now) {
 
   /**
    * Returns whether a backup has failed once and is still pending after the grace period. That
-   * happens when its first Job never started. Without this check, the schedule would become {@code
-   * Ready} again while the backup waits for its second Job.
+   * happens, for example, when its first Job never started. Without this check, the schedule would
+   * become {@code Ready} again while the backup waits for its second Job.
    */
   private boolean waitsAfterALongAttempt() {
     return isPending()

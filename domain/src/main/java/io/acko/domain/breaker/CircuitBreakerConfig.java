@@ -21,7 +21,7 @@ public record CircuitBreakerConfig(
    * The default settings.
    *
    * <ul>
-   *   <li>After transient failures, the backoff grows from 1 s to 5 min. The tenth failure opens
+   *   <li>After transient failures, the backoff starts at 1 s and doubles. The tenth failure opens
    *       the breaker, and trials are then 5 min apart.
    *   <li>After a permanent failure, the delay between trials grows from 30 min to 4 h.
    * </ul>

@@ -73,8 +73,8 @@ public final class IncompleteReplicas {
   }
 
   /**
-   * Returns whether the targets (the pods to stop) must keep their data of this namespace. That is
-   * so if another node may lack writes, and the user has not accepted data loss.
+   * Returns whether a refill must not empty this namespace on the targets (the pods to stop). That
+   * is so if another node may lack writes, and the user has not accepted data loss.
    */
   static boolean forbidRefill(SafetyContext context, String name) {
     return evidence(context, name).isPresent();
@@ -90,7 +90,7 @@ public final class IncompleteReplicas {
           ? Optional.of("write the records of that time again")
           : Optional.empty();
     }
-    // Otherwise only a refill discards the data. A refill is a restart that empties the pod's
+    // Otherwise only a refill is blocked here. A refill is a restart that empties the pod's
     // storage on purpose. If the namespace is full, the restart that adds room does not wait. It
     // skips the refill instead.
     boolean full =

@@ -27,9 +27,8 @@ import java.util.SortedMap;
  */
 public final class RecordCountCheck {
   /**
-   * The fraction of the records that may be missing without a report, because counts are inexact. A
-   * real loss is larger: with two replicas, losing two of eight nodes loses about 3.6% of the
-   * records.
+   * The fraction of the records that may be missing without a report, because counts are inexact.
+   * For comparison: with two replicas, losing two of eight nodes loses about 3.6% of the records.
    */
   private static final double TOLERATED_FRACTION = 0.01;
 

@@ -228,7 +228,8 @@ public final class DataLossDetector {
 
   /**
    * Looks for a loss since the snapshot, from the most serious kind to the least: lost storage,
-   * overwritten records, unflushed writes.
+   * overwritten records, unflushed writes. Lost storage comes last instead if the user has accepted
+   * that loss in all affected namespaces.
    */
   private static Optional<PossibleDataLoss> detect(
       SafetyContext context, StableClusterSnapshot stable, DisruptionState updated) {

@@ -175,8 +175,8 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
    * desired limits are therefore compared with the limits that its server reports.
    *
    * <p>When a setting disappears from the plan of an unfinished change, the operator restores its
-   * old value. To prevent that, the result also includes each limit that already has the desired
-   * value.
+   * old value. To prevent that, the result also includes each edited limit that already has the
+   * desired value.
    */
   private static Optional<Target> higherLimits(
       ObservedCluster observed, ClusterSpec applied, Rack rack, ObservedPod pod) {

@@ -15,8 +15,9 @@ import java.util.stream.Stream;
  * Finds the namespaces in which a planned restart can bring deleted records back. Community Edition
  * deletes only a record's index entry, and rebuilds the index from its files at every start.
  *
- * <p>A namespace is "at risk" if a restarted pod may read its old files. No namespace is at risk if
- * restarts use a refill, in which the pod starts empty and gets its records from the other nodes.
+ * <p>A namespace is "at risk" if a restarted pod may read its old files. This class reports no risk
+ * if the user has requested a refill, in which the pod starts empty and gets its records from the
+ * other nodes. Deleted records can still return if that refill is skipped or abandoned.
  *
  * <p>The servers' counters show whether there were deletes. A restart resets those counters, but it
  * also brings the earlier deleted records back, so the operator needs no history of its own.
