@@ -65,7 +65,8 @@ public record RestartEdit(String id, List<String> pods, boolean refill) implemen
    * <ul>
    *   <li>If the request names only failing pods (see {@link #repairs}), their records must have a
    *       second replica.
-   *   <li>Any other refill needs more pods than replicas.
+   *   <li>Any other refill needs more pods than replicas, except in a namespace that the user has
+   *       listed as a cache.
    * </ul>
    */
   private Optional<EditResult.Rejected> refusal(JsonObject stored) {

@@ -79,8 +79,8 @@ final class ExporterSidecar {
   /**
    * Returns the exporter's resources. If the user sets no resources, the exporter gets a default
    * for each request and limit that the server has. The pod then passes the same ResourceQuota and
-   * keeps its QoS class. A pod of a rack that the Go operator created (the legacy profile) gets no
-   * defaults, because it might no longer fit on its Kubernetes node.
+   * keeps its QoS class. A pod of a cluster that the Go operator created (the legacy profile) gets
+   * no defaults, because it might no longer fit on its Kubernetes node.
    */
   private static JsonObject resources(ClusterSpec spec, PodProfile profile) {
     if (!spec.monitoring().resources().isEmpty() || profile == PodProfile.LEGACY) {

@@ -8,7 +8,8 @@ import java.util.Optional;
 
 /**
  * Merges the Aerospike configuration of a template into a spec. Values that the spec sets take
- * precedence.
+ * precedence. {@code namespaceDefaults} applies only to the Aerospike namespaces in the list {@code
+ * namespaces}, and not to the other forms that {@link NamespaceSections} reads.
  *
  * @param config the template's configuration, with the sections {@code service}, {@code
  *     namespaceDefaults} and {@code network.heartbeat}

@@ -86,7 +86,8 @@ final class RefillRules {
 
   /**
    * Returns the Aerospike namespaces that have too few pods for a refill, which needs more pods
-   * than replicas. A cluster with one pod is reported by {@link #tooFewPods} instead.
+   * than replicas. Namespaces that the user has listed as caches are left out. A cluster with one
+   * pod is reported by {@link #tooFewPods} instead.
    */
   private static Stream<String> withoutSpareNode(ValidationInput input) {
     ClusterSpec spec = input.cluster();
