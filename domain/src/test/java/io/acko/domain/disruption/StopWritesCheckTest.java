@@ -3,6 +3,7 @@ package io.acko.domain.disruption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
+import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.FailedSafetyCheck;
@@ -14,6 +15,7 @@ import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.MigrationStatus;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
@@ -187,6 +189,16 @@ class StopWritesCheckTest {
             blockers(
                 running(ON_PVC, "objects=600"), DisruptionRequest.scaleDown("demo-0", 3, TARGET)))
         .contains(SafetyCheck.REPLICAS_COMPLETE);
+  }
+
+  @Test
+  void missingReplicasBlockARestartWhileThePvcIsBeingDeleted() {
+    TestCluster cluster = running(ON_PVC, "objects=600").withPvcs();
+    cluster.withObject(
+        PvcFixtures.terminating(
+            cluster.observed().object(ObjectNames.pvc("data", TARGET)).orElseThrow()));
+
+    assertThat(blockers(cluster)).containsExactly(SafetyCheck.REPLICAS_COMPLETE);
   }
 
   @Test

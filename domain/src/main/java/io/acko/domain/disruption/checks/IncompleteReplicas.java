@@ -7,6 +7,7 @@ import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.status.DisruptionState;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,13 +83,19 @@ public final class IncompleteReplicas {
 
   /** Returns what the user can do; empty if the disruption need not wait. */
   private static Optional<String> remedy(SafetyContext context, String name) {
-    // A pod that is removed, or that loses this namespace in its restart, discards its data in any
-    // case. A restart then cannot complete the other replicas first, so the disruption waits only
-    // if the counts show missing records.
-    if (!context.targetsReturn() || RestartDataLoss.namespaces(context).contains(name)) {
-      return missingRecords(context, name) > 0
-          ? Optional.of("write the records of that time again")
-          : Optional.empty();
+    // A pod that is removed, that loses this namespace in its restart, or that gets a new PVC,
+    // discards its data in any case. A restart then cannot complete the other replicas first, so
+    // the disruption waits only if the counts show missing records.
+    boolean losesNamespace =
+        !context.targetsReturn() || RestartDataLoss.namespaces(context).contains(name);
+    ClusterPvcs pvcs = ClusterPvcs.of(context.observed());
+    boolean losesPvc =
+        context.targets().stream().anyMatch(pod -> !pvcs.beingDeleted(pod).isEmpty());
+    if ((losesNamespace || losesPvc) && missingRecords(context, name) > 0) {
+      return Optional.of("write the records of that time again");
+    }
+    if (losesNamespace) {
+      return Optional.empty();
     }
     // Otherwise only a refill is blocked here. A refill is a restart that empties the pod's
     // storage on purpose. If the namespace is full, the restart that adds room does not wait. It
