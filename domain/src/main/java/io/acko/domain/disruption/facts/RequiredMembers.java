@@ -137,7 +137,7 @@ public record RequiredMembers(List<String> pods, int count) {
       return among(remaining, published.get().count);
     }
     // The former cluster may have been deleted while one PVC was empty or outdated. The PVCs do not
-    // show which one, so all pods are required until the new cluster has been stable once.
+    // show which one, so all pods are required until the new cluster has recorded its own members.
     boolean isRecreated = context.topology().statefulSets().isEmpty();
     return isRecreated ? among(podsWithVolume, podsWithVolume.size()) : Optional.empty();
   }

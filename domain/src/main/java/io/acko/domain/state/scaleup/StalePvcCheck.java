@@ -38,10 +38,17 @@ public final class StalePvcCheck {
   public static Optional<String> blocker(ObservedCluster observed, Rack rack, int ordinal) {
     ClusterResource resource = observed.resource();
     String pod = resource.names().pod(rack.id(), ordinal);
+    // A recreated cluster must get all its former pods at once. If its StatefulSet were created
+    // with fewer pods, the PVCs of the others would count as stale. Kubernetes itself delays a pod
+    // whose PVC is being deleted.
+    boolean isInherited =
+        RackTopology.of(observed).forRack(rack.id()).isEmpty()
+            && ordinal < ClusterPvcs.inheritedReplicas(observed, rack.id());
     return resource.spec().storageOf(rack).pvcVolumes().stream()
         .flatMap(
             volume ->
                 observed.object(ObjectNames.pvc(volume.name(), pod)).stream()
+                    .filter(pvc -> !(isInherited && pvc.terminating()))
                     .flatMap(pvc -> blocker(observed, rack, pod, volume, pvc).stream()))
         .findFirst();
   }

@@ -15,6 +15,7 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.scaleup.StalePvcCheck;
+import io.acko.domain.status.ClusterStatus;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,17 @@ class StalePvcPolicyTest {
     assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(2);
     cluster.withoutObject(LAST);
     assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(4);
+  }
+
+  @Test
+  void recreatedClusterGetsAllItsPodsAlthoughOnePvcIsBeingDeleted() {
+    TestCluster cluster = world("1Gi", false).status(ClusterStatus.NONE);
+    cluster.withObject(
+        PvcFixtures.terminating(claim(cluster, ObjectNames.pvc("data", "demo-0-1"))));
+    cluster.withoutObject(new ObjectRef(ObjectKind.STATEFUL_SET, "demo-0"));
+    cluster.podNames().forEach(cluster::without);
+
+    assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(3);
   }
 
   @Test

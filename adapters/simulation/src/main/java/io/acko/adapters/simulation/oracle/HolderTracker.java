@@ -15,6 +15,7 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.adapters.simulation.oracle.Holders.Volume;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.status.DisruptionState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ public final class HolderTracker implements Oracle, MeshListener {
   private boolean minimumMayBeTooLow;
   private boolean policyOutdated;
 
-  /** Whether the resource was deleted, and its successor has not recorded a stable cluster yet. */
+  /** Whether the resource was deleted, and its successor has not recorded its members yet. */
   private boolean historyDeleted;
 
   /**
@@ -188,8 +189,7 @@ public final class HolderTracker implements Oracle, MeshListener {
     }
     if (change.isRemoved()) {
       historyDeleted = true;
-    } else if (historyDeleted
-        && change.after().clusterStatus().operatorState().disruption().lastStable().isPresent()) {
+    } else if (historyDeleted && hasHistory(change.after())) {
       historyDeleted = false;
       unobservedChange = Optional.of(engine.now());
     }
@@ -349,5 +349,10 @@ public final class HolderTracker implements Oracle, MeshListener {
 
   private static String withoutSubPath(String volume) {
     return volume.split("/", 2)[0];
+  }
+
+  private static boolean hasHistory(StoredObject cluster) {
+    DisruptionState state = cluster.clusterStatus().operatorState().disruption();
+    return state.lastStable().isPresent() || state.holders().isPresent();
   }
 }
