@@ -56,7 +56,11 @@ public final class NamespaceDefaults {
   }
 
   private static boolean lacksExpiration(JsonObject namespace) {
-    return isUnset(namespace, NSUP_PERIOD) && !namespace.isTrue("allow-ttl-without-nsup");
+    return isUnset(namespace, NSUP_PERIOD)
+        && ServerConfig.parameter(namespace, "allow-ttl-without-nsup")
+            .flatMap(JsonValue::asText)
+            .filter("true"::equals)
+            .isEmpty();
   }
 
   private static boolean isUnset(JsonObject namespace, String setting) {

@@ -3,6 +3,7 @@ package io.acko.domain.state.topology;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.config.ServerPort;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.spec.ClusterSpec;
@@ -92,7 +93,10 @@ public enum PodProfile {
         || spec.storageOf(rack).volumes().stream().anyMatch(PodProfile::isOwnedByRoot)
         || service.get("user").isPresent()
         || service.get("group").isPresent()
-        || !service.text("auto-pin").orElse("none").equals("none")
+        || !ServerConfig.parameter(service, "auto-pin")
+            .flatMap(JsonValue::asText)
+            .orElse("none")
+            .equals("none")
         || Arrays.stream(ServerPort.values())
             .anyMatch(port -> config.number(port) < FIRST_UNPRIVILEGED_PORT);
   }
