@@ -92,7 +92,7 @@ spec:
                         type: "string"
                       prefix:
                         description: "Directory on the volume. Each backup is a subdirectory\
-                          \ of it. Use a separate one for each cluster."
+                          \ of it. Use a separate prefix for each cluster."
                         maxLength: 4096
                         type: "string"
                     required:
@@ -124,7 +124,7 @@ spec:
                         type: "string"
                       prefix:
                         description: "Directory in the bucket. Each backup is a subdirectory\
-                          \ of it. Use a separate one for each cluster."
+                          \ of it. Use a separate prefix for each cluster."
                         maxLength: 4096
                         type: "string"
                       region:
@@ -467,8 +467,8 @@ spec:
                 minimum: 0.0
                 type: "integer"
               awaitsFormerJob:
-                description: "Whether the next attempt waits for the Job or the pod\
-                  \ of the last one to go."
+                description: "Whether the next attempt is waiting until the previous\
+                  \ Job and its pod are gone."
                 type: "boolean"
               backup:
                 description: "The backup that was written, or that is restored."
@@ -515,8 +515,8 @@ spec:
                     minimum: 0.0
                     type: "integer"
                   warnings:
-                    description: "What the backup lacks, and whether it or a newer\
-                      \ one was unconfirmed."
+                    description: "Warnings that the backup lacks data, or that this\
+                      \ backup or a newer backup was unconfirmed."
                     items:
                       type: "string"
                     type: "array"
@@ -590,7 +590,7 @@ spec:
                 type: "object"
               clusterUID:
                 description: "UID of the cluster that the last attempt read or wrote.\
-                  \ A restore without it has written nothing."
+                  \ If a restore lacks this field, it has written no records."
                 type: "string"
               completionTime:
                 description: "Time at which the phase became Completed."

@@ -92,7 +92,7 @@ spec:
                         type: "string"
                       prefix:
                         description: "Directory on the volume. Each backup is a subdirectory\
-                          \ of it. Use a separate one for each cluster."
+                          \ of it. Use a separate prefix for each cluster."
                         maxLength: 4096
                         type: "string"
                     required:
@@ -124,7 +124,7 @@ spec:
                         type: "string"
                       prefix:
                         description: "Directory in the bucket. Each backup is a subdirectory\
-                          \ of it. Use a separate one for each cluster."
+                          \ of it. Use a separate prefix for each cluster."
                         maxLength: 4096
                         type: "string"
                       region:
@@ -435,9 +435,10 @@ spec:
                     type: "array"
                 type: "object"
               retention:
-                description: "A backup of this schedule that exceeds either limit\
-                  \ is deleted from the store after a newer one has completed. The\
-                  \ newest is never deleted. By default all are kept."
+                description: "When to delete the old backups of this schedule. After\
+                  \ a new backup has completed, the backups that exceed maxCount or\
+                  \ maxAgeDays are deleted from the store. The last good backup is\
+                  \ never deleted. By default, all backups are kept."
                 properties:
                   maxAgeDays:
                     description: "Age in days at which a backup is deleted."
@@ -450,11 +451,12 @@ spec:
                     minimum: 1.0
                     type: "integer"
                   maxRecordDropPercent:
-                    description: "By how many percent a namespace may have fewer records\
-                      \ than in an earlier backup in the store. After a larger drop,\
-                      \ no backup is deleted until the records are back or a backup\
-                      \ is confirmed. 100 accepts even an empty backup. The default\
-                      \ is 33."
+                    description: "Largest accepted drop in the number of records of\
+                      \ an Aerospike namespace, in percent, compared with the earlier\
+                      \ backups in the store. After a larger drop, no backup is deleted\
+                      \ until the number recovers or you confirm a backup. With 100,\
+                      \ even an empty backup is accepted. Defaults to 33, which accepts\
+                      \ a drop from 1000 records to 700, but not to 600."
                     format: "int32"
                     maximum: 100.0
                     minimum: 0.0
@@ -466,12 +468,13 @@ spec:
                 maxLength: 4096
                 type: "string"
               suspend:
-                description: "Whether the schedule neither creates nor deletes backups."
+                description: "If true, the schedule creates no backups and deletes\
+                  \ no old backups."
                 type: "boolean"
               timeZone:
                 description: "IANA time zone of the schedule, for example Europe/Berlin.\
-                  \ Defaults to UTC. A time that daylight saving skips gets no backup\
-                  \ that day."
+                  \ Defaults to UTC. If a change to daylight saving time skips the\
+                  \ scheduled time, there is no backup that day."
                 maxLength: 4096
                 type: "string"
             required:
@@ -563,8 +566,8 @@ spec:
                 type: "object"
               conditions:
                 description: "The conditions Ready and Stalled. Ready is False while\
-                  \ a backup is overdue or cannot run, or the last backup or the retention\
-                  \ has failed."
+                  \ a backup is overdue, unconfirmed or cannot run. It is also False\
+                  \ if the last backup or the retention has failed."
                 items:
                   properties:
                     lastTransitionTime:
@@ -610,9 +613,9 @@ spec:
                 - "type"
                 x-kubernetes-list-type: "map"
               keptBackups:
-                description: "IDs of the last backups from before a drop in records\
-                  \ that has recovered; at most the newest five. They stay until a\
-                  \ later backup is confirmed."
+                description: "IDs of the backups that retention keeps until you confirm\
+                  \ a later backup. Each is the last good backup before a temporary\
+                  \ drop in the number of records. Only the newest five are listed."
                 items:
                   type: "string"
                 type: "array"

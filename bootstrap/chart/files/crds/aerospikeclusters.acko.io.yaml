@@ -221,9 +221,9 @@ spec:
                     type: "string"
                 type: "object"
               bootstrap:
-                description: "Restore the newest complete backup into a new cluster,\
-                  \ or start empty if there is none. The cluster is not Ready before\
-                  \ that has ended."
+                description: "Restore a backup when the cluster is created, by default\
+                  \ its last good backup. If the store has no backup, the cluster\
+                  \ starts empty. The cluster is not Ready until the restore has ended."
                 properties:
                   backupId:
                     description: "The directory of one backup, which must exist. Defaults\
@@ -577,7 +577,7 @@ spec:
                             type: "string"
                           prefix:
                             description: "Directory on the volume. Each backup is\
-                              \ a subdirectory of it. Use a separate one for each\
+                              \ a subdirectory of it. Use a separate prefix for each\
                               \ cluster."
                             maxLength: 4096
                             type: "string"
@@ -610,7 +610,7 @@ spec:
                             type: "string"
                           prefix:
                             description: "Directory in the bucket. Each backup is\
-                              \ a subdirectory of it. Use a separate one for each\
+                              \ a subdirectory of it. Use a separate prefix for each\
                               \ cluster."
                             maxLength: 4096
                             type: "string"
@@ -646,7 +646,7 @@ spec:
                   initialBackoff:
                     description: "Retry delay after the first transient failure, for\
                       \ example 1s. It doubles after each further failure. A value\
-                      \ below 1s is raised to that."
+                      \ below 1s is treated as 1s."
                     maxLength: 32
                     minLength: 2
                     pattern: "^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?([0-9]{1,6}ms)?$"
@@ -654,15 +654,15 @@ spec:
                   maxBackoff:
                     description: "Maximum retry delay, for example 5m. It is also\
                       \ the interval between trial reconciles after transient failures\
-                      \ have opened the circuit breaker. A value below 30s is raised\
-                      \ to that."
+                      \ have opened the circuit breaker. A value below 30s is treated\
+                      \ as 30s."
                     maxLength: 32
                     minLength: 2
                     pattern: "^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?([0-9]{1,6}ms)?$"
                     type: "string"
                   maxOpenDuration:
                     description: "Maximum time between trial reconciles after a permanent\
-                      \ failure, for example 4h. A value below 30s is raised to that."
+                      \ failure, for example 4h. A value below 30s is treated as 30s."
                     maxLength: 32
                     minLength: 2
                     pattern: "^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?([0-9]{1,6}ms)?$"
@@ -670,7 +670,7 @@ spec:
                   openDuration:
                     description: "Time between a permanent failure and the first trial\
                       \ reconcile, for example 30m. It doubles after each failed trial.\
-                      \ A value below 30s is raised to that."
+                      \ A value below 30s is treated as 30s."
                     maxLength: 32
                     minLength: 2
                     pattern: "^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?([0-9]{1,6}ms)?$"
@@ -741,15 +741,15 @@ spec:
                   allowDowngradeTo:
                     description: "The minor server version, such as \"8.1\", to which\
                       \ a cluster with persistent storage may be downgraded. Without\
-                      \ it, such a change of the image is rejected. Keep it until\
-                      \ the rolling restart has completed."
+                      \ this field, a downgrade to an earlier minor version is rejected.\
+                      \ Keep the field until the rolling restart has completed."
                     maxLength: 4096
                     type: "string"
                   cacheNamespaces:
                     description: "Aerospike namespaces whose records may be lost at\
                       \ any time. No node drain, restart, scale-down or other change\
-                      \ waits to protect them, as if acko.io/allow-data-loss always\
-                      \ named them."
+                      \ waits to protect these records. This is the permanent form\
+                      \ of the acko.io/allow-data-loss annotation."
                     items:
                       maxLength: 4096
                       type: "string"
@@ -775,20 +775,22 @@ spec:
                       \ change. Defaults to false."
                     type: "boolean"
                   maxMigrationHold:
-                    description: "If the other pods have no room to copy the records\
-                      \ of a pod that is restarted or evicted, they hold migrations\
-                      \ until it is back or the copy would fit. Some records have\
-                      \ one running copy meanwhile. With 0s, such a restart or eviction\
-                      \ waits for room instead. Another value, such as 30m, is a deadline\
-                      \ after which the pods copy anyway, which can stop writes. By\
-                      \ default there is no deadline."
+                    description: "Time limit for a hold, which is a pause of migrations.\
+                      \ While a pod is restarted or evicted, the other pods normally\
+                      \ copy its records. If they have no room, they hold migrations\
+                      \ until the pod is back or the records would fit. During a hold,\
+                      \ some records may have only one running copy. By default, a\
+                      \ hold has no time limit. With a value such as 30m, the pods\
+                      \ start copying after that time, which can stop writes. 0s forbids\
+                      \ holds, so the restart or pod eviction waits for room instead."
                     maxLength: 4096
                     type: "string"
                   migrationSpeed:
                     description: "The speed of migrations during restarts, drains\
-                      \ and scaling. Auto raises it for data in memory and up to 1\
-                      \ GiB on disk, Fast raises it further and for all storage, and\
-                      \ Unchanged never does. It is never raised if aerospikeConfig\
+                      \ and scaling. Auto raises the speed, unless an Aerospike namespace\
+                      \ has more than 1 GiB on disk, not counting replicas. Fast raises\
+                      \ the speed further, for any amount of data. Unchanged keeps\
+                      \ the configured speed. The speed is never raised if aerospikeConfig\
                       \ sets migrate-threads, migrate-max-num-incoming or migrate-sleep.\
                       \ Defaults to Auto."
                     enum:
@@ -807,20 +809,21 @@ spec:
                     - "Refill"
                     type: "string"
                   preflight:
-                    description: "Test a new image, static configuration or container\
-                      \ in a short-lived pod with scratch storage before any pod is\
-                      \ restarted, and restart a pod only if its replacement would\
-                      \ be admitted and could be scheduled. If false, a bad change,\
-                      \ a quota or a policy stops the rolling restart after it has\
-                      \ cost one pod. Defaults to true."
+                    description: "Run two checks before a restart. First, the operator\
+                      \ tests a new image, static configuration or container in a\
+                      \ temporary pod with empty storage. Second, it restarts a pod\
+                      \ only if Kubernetes would admit and could schedule the replacement.\
+                      \ If false, a bad change, a quota or an admission policy can\
+                      \ take down one pod before the rolling restart stops. Defaults\
+                      \ to true."
                     type: "boolean"
                   replaceLostPodsAfter:
                     description: "Replace a pod once its Kubernetes node has been\
-                      \ unreachable for this long, such as 5m, and the other Aerospike\
-                      \ nodes are stable and hold every record. PVCs of storage.localStorageClasses\
-                      \ are deleted with the pod; other PVCs and hostPath volumes\
-                      \ require the out-of-service taint on the node. By default,\
-                      \ no pod is replaced."
+                      \ unreachable for this long, such as 5m. The other Aerospike\
+                      \ nodes must be stable and hold every record. PVCs of storage.localStorageClasses\
+                      \ are deleted with the pod. A pod with other PVCs or with hostPath\
+                      \ volumes is replaced only if its Kubernetes node has the out-of-service\
+                      \ taint. By default, no pod is replaced."
                     maxLength: 4096
                     type: "string"
                 type: "object"
@@ -860,9 +863,9 @@ spec:
                 - type: "integer"
                 - type: "string"
                 description: "Number or percentage of pods that the PDB allows to\
-                  \ be evicted at the same time. Defaults to, and is capped at, the\
-                  \ smallest replication factor minus 1 (at least 1). The PDB allows\
-                  \ no evictions while the cluster is unstable."
+                  \ be evicted at the same time. The default is the smallest replication\
+                  \ factor minus 1, but at least 1. A higher value is lowered to that\
+                  \ default. The PDB allows no evictions while the cluster is unstable."
                 x-kubernetes-int-or-string: true
               monitoring:
                 description: "Prometheus exporter sidecar, ServiceMonitor and PrometheusRule."
@@ -1032,9 +1035,12 @@ spec:
                 description: "Network policy for the cluster's pods."
                 properties:
                   allowedClients:
-                    description: "Who may reach the client port, besides the cluster,\
-                      \ its Jobs and the operator. For new clusters it defaults to\
-                      \ all pods of the same namespace."
+                    description: "NetworkPolicy peers that may reach the client port.\
+                      \ The cluster's pods, backup Jobs and all pods in the operator's\
+                      \ Kubernetes namespace are always allowed. For a new cluster,\
+                      \ the default is all pods in the cluster's Kubernetes namespace.\
+                      \ With a NodePort or LoadBalancer Service, every address is\
+                      \ allowed until you list an ipBlock."
                     items:
                       properties:
                         ipBlock:
@@ -1779,7 +1785,8 @@ spec:
                         properties:
                           failureThreshold:
                             description: "Consecutive failures after which the kubelet\
-                              \ acts."
+                              \ restarts the container or, for the readiness probe,\
+                              \ marks the pod unready."
                             format: "int32"
                             minimum: 1.0
                             type: "integer"
@@ -1790,18 +1797,22 @@ spec:
                             type: "integer"
                           timeoutSeconds:
                             description: "Seconds after which a probe fails. Defaults\
-                              \ to 5."
+                              \ to 40 for the liveness probe, and to 5 for the other\
+                              \ probes."
                             format: "int32"
                             minimum: 1.0
                             type: "integer"
                         type: "object"
                       readinessProbe:
-                        description: "Timing of the readiness probe. Defaults to 1\
-                          \ failure, every 20 seconds."
+                        description: "Timing of the readiness probe. By default, periodSeconds\
+                          \ is 20 and failureThreshold is 1. If you set either field,\
+                          \ the defaults change to periodSeconds 2 and failureThreshold\
+                          \ 5."
                         properties:
                           failureThreshold:
                             description: "Consecutive failures after which the kubelet\
-                              \ acts."
+                              \ restarts the container or, for the readiness probe,\
+                              \ marks the pod unready."
                             format: "int32"
                             minimum: 1.0
                             type: "integer"
@@ -1812,16 +1823,18 @@ spec:
                             type: "integer"
                           timeoutSeconds:
                             description: "Seconds after which a probe fails. Defaults\
-                              \ to 5."
+                              \ to 40 for the liveness probe, and to 5 for the other\
+                              \ probes."
                             format: "int32"
                             minimum: 1.0
                             type: "integer"
                         type: "object"
                       resources:
                         description: "CPU and memory requests and limits of the Aerospike\
-                          \ container and the operator's init containers. A new cluster\
-                          \ requests 200m CPU, and 300Mi plus the data of its in-memory\
-                          \ namespaces, by default."
+                          \ container and the operator's init containers. By default,\
+                          \ each pod of a new cluster requests 200m CPU. Its default\
+                          \ memory request is 300Mi plus the data size of the in-memory\
+                          \ Aerospike namespaces."
                         properties:
                           claims:
                             items:
@@ -1947,7 +1960,8 @@ spec:
                         properties:
                           failureThreshold:
                             description: "Consecutive failures after which the kubelet\
-                              \ acts."
+                              \ restarts the container or, for the readiness probe,\
+                              \ marks the pod unready."
                             format: "int32"
                             minimum: 1.0
                             type: "integer"
@@ -1958,7 +1972,8 @@ spec:
                             type: "integer"
                           timeoutSeconds:
                             description: "Seconds after which a probe fails. Defaults\
-                              \ to 5."
+                              \ to 40 for the liveness probe, and to 5 for the other\
+                              \ probes."
                             format: "int32"
                             minimum: 1.0
                             type: "integer"
@@ -3226,7 +3241,7 @@ spec:
                     type: "object"
                   multiPodPerHost:
                     description: "Allow several pods of this cluster on one Kubernetes\
-                      \ node. Defaults to false if hostNetwork is true."
+                      \ node. Defaults to true, or to false if hostNetwork is true."
                     type: "boolean"
                   nodeSelector:
                     additionalProperties:
@@ -4204,9 +4219,10 @@ spec:
                     type: "array"
                 type: "object"
               rackConfig:
-                description: "Racks, with one StatefulSet each. Racks only control\
-                  \ pod scheduling; Community Edition does not place replicas by rack.\
-                  \ If unset, the cluster has one rack with ID 0."
+                description: "Racks, with one StatefulSet each. Racks control where\
+                  \ the pods are scheduled. All replicas of a record can be in one\
+                  \ rack, unless replicaPlacement is AcrossRacks. If unset, the cluster\
+                  \ has one rack with ID 0."
                 properties:
                   maxIgnorablePods:
                     anyOf:
@@ -4227,8 +4243,9 @@ spec:
                     type: "array"
                   racks:
                     description: "List of racks. Pods are distributed evenly across\
-                      \ them. One update may add or remove racks, but not both. Required\
-                      \ unless maxIgnorablePods is set."
+                      \ them. If one update both adds and removes racks, admission\
+                      \ warns, because new pods replace those of the removed racks.\
+                      \ Required in rackConfig, unless maxIgnorablePods is set."
                     items:
                       properties:
                         aerospikeConfig:
@@ -4264,8 +4281,8 @@ spec:
                             \ spec.podSpec for this rack."
                           properties:
                             affinity:
-                              description: "Replaces spec.podSpec.affinity and the\
-                                \ affinity derived from zone, region and nodeName."
+                              description: "Replaces spec.podSpec.affinity. The rack's\
+                                \ zone, region, nodeName and rackLabel still apply."
                               properties:
                                 nodeAffinity:
                                   properties:
@@ -5229,9 +5246,9 @@ spec:
                   replicaPlacement:
                     description: "With AcrossRacks (experimental), the two replicas\
                       \ of every record are in different racks. It needs at least\
-                      \ two racks, replication factor 2 and an even size, and every\
-                      \ change of the list of racks then restarts the pods. Defaults\
-                      \ to Any."
+                      \ two racks, replication factor 2 and an even spec.size. With\
+                      \ AcrossRacks, every change of the list of racks restarts the\
+                      \ pods. Defaults to Any."
                     enum:
                     - "AcrossRacks"
                     - "Any"
@@ -5280,7 +5297,8 @@ spec:
                     \ == int ? self.maxIgnorablePods >= 0 : self.maxIgnorablePods.matches('^[+]?0*([0-9]|[1-9][0-9]|100)%$'))"
               rollingUpdateBatchSize:
                 description: "Maximum number of pods to restart at the same time.\
-                  \ Defaults to 1."
+                  \ Defaults to 1. A batch of several pods must be smaller than the\
+                  \ replication factor, so a higher value has no effect with two replicas."
                 format: "int32"
                 minimum: 1.0
                 type: "integer"
@@ -5780,8 +5798,8 @@ spec:
                 description: "AerospikeClusterTemplate that supplies the values of\
                   \ unset fields. The template is copied to status.templateSnapshot\
                   \ once; the acko.io/resync-template annotation copies it again.\
-                  \ A cluster that has never run and cannot start follows a corrected\
-                  \ template by itself."
+                  \ If the cluster has never run and cannot start, a changed template\
+                  \ is copied without the annotation."
                 properties:
                   name:
                     description: "Name of the AerospikeClusterTemplate. Changing it\
@@ -5967,8 +5985,8 @@ spec:
                 additionalProperties:
                   properties:
                     complete:
-                      description: "Complete copies of the worst partition on running\
-                        \ servers. Absent if unknown."
+                      description: "Number of complete copies on running servers,\
+                        \ for the partition that has the fewest. Absent if unknown."
                       format: "int32"
                       type: "integer"
                     medium:
@@ -5976,8 +5994,9 @@ spec:
                         \ storage that a restart may lose)."
                       type: "string"
                     soleHolders:
-                      description: "Pods that have the only complete copy of a partition,\
-                        \ and must not be stopped."
+                      description: "Pods that must not be stopped. Each has the only\
+                        \ complete copy of a partition, or may have the only copy\
+                        \ of a recent write."
                       items:
                         type: "string"
                       type: "array"
@@ -5996,27 +6015,29 @@ spec:
                   type: "string"
                 type: "array"
               failedReconcileCount:
-                description: "Number of consecutive failed reconciles."
+                description: "Number of consecutive failed reconciles. A permanent\
+                  \ failure raises it to the failure threshold at once."
                 format: "int32"
                 type: "integer"
               faultTolerance:
-                description: "What the loss of one Kubernetes node or zone would cost,\
-                  \ from the partition maps of the servers. Absent while a pod is\
-                  \ missing or partitions migrate."
+                description: "How much data the cluster would lose if one Kubernetes\
+                  \ node or zone were lost, according to the partition maps of the\
+                  \ servers. Absent while a pod is missing or partitions migrate."
                 properties:
                   lostPercentByNode:
                     additionalProperties:
                       format: "int32"
                       type: "integer"
-                    description: "Percentage of the partitions with all replicas on\
-                      \ each Kubernetes node, rounded up."
+                    description: "For each Kubernetes node, the percentage of partitions\
+                      \ that have all their replicas on that node, rounded up."
                     type: "object"
                   lostPercentByZone:
                     additionalProperties:
                       format: "int32"
                       type: "integer"
-                    description: "The same for each zone. Absent unless the zones\
-                      \ of all these nodes are known."
+                    description: "For each zone, the percentage of partitions that\
+                      \ have all their replicas in that zone, rounded up. Absent unless\
+                      \ the zone of every pod is known."
                     type: "object"
                   summary:
                     description: "The worst case for a Kubernetes node and for a zone,\
@@ -6037,8 +6058,9 @@ spec:
                   \ change in any version; do not read or edit them."
                 properties:
                   acceptedSpec:
-                    description: "The last valid spec, which protects the pods while\
-                      \ the spec is not applied. Absent while it equals appliedSpec."
+                    description: "The last valid spec. The operator uses it to protect\
+                      \ the pods while the current spec is not applied. Absent while\
+                      \ it equals appliedSpec."
                     type: "object"
                     x-kubernetes-preserve-unknown-fields: true
                   acceptedSpecFails:
@@ -6165,8 +6187,10 @@ spec:
                           \ a restart, by pod UID."
                         type: "object"
                       journal:
-                        description: "The open disruptions, oldest first. Each stays\
-                          \ until the cluster is stable or its write is fenced."
+                        description: "The unfinished restarts, removals and stops\
+                          \ of pods, oldest first. An entry stays until the cluster\
+                          \ is stable. A cancelled entry stays until a delayed API\
+                          \ request can no longer stop its pods."
                         items:
                           properties:
                             clusterKey:
@@ -6220,8 +6244,10 @@ spec:
                               format: "int32"
                               type: "integer"
                             stage:
-                              description: "Whether it awaits confirmation, has stopped\
-                                \ its pods, or awaits a fence against delayed writes."
+                              description: "Recorded: the safety checks have passed\
+                                \ once. Started: the pods have stopped. Cancelled:\
+                                \ the operator has cancelled the disruption, but a\
+                                \ delayed API request could still stop the pods."
                               enum:
                               - "Cancelled"
                               - "Recorded"
@@ -6332,9 +6358,9 @@ spec:
                               \ unflushed writes are affected."
                             type: "boolean"
                           overwritten:
-                            description: "True if the storage was kept, but the cluster\
-                              \ served without it, so that updates may have replaced\
-                              \ stored records."
+                            description: "True if the pods kept their storage, but\
+                              \ the cluster served clients without these pods. Updates\
+                              \ may then have replaced the records stored on them."
                             type: "boolean"
                           pods:
                             description: "The pods that together may have held all\
@@ -6435,8 +6461,8 @@ spec:
                           description: "UID of the pod that joined."
                           type: "string"
                         returnTime:
-                          description: "Time since which the node has been back after\
-                            \ its last outage."
+                          description: "Time at which the Aerospike node rejoined\
+                            \ the cluster after its last outage."
                           format: "date-time"
                           type: "string"
                         state:
@@ -6448,8 +6474,9 @@ spec:
                       \ it has joined again."
                     type: "object"
                   noLossSince:
-                    description: "Time of the last loss of records, or else of the\
-                      \ first status."
+                    description: "Time at which records may last have been lost. If\
+                      \ no loss was reported, the time at which the status was first\
+                      \ written."
                     format: "date-time"
                     type: "string"
                   readinessChangeTime:
@@ -6542,9 +6569,10 @@ spec:
                       format: "int64"
                       type: "integer"
                     peakOccupiedBytes:
-                      description: "Most disk space that a copy has occupied, in bytes.\
-                        \ It limits the estimate of the deleted records that a cold\
-                        \ start loads."
+                      description: "Most disk space that one copy of all records has\
+                        \ occupied, in bytes. A starting server can load deleted records\
+                        \ from its disk, and this value limits the estimate of their\
+                        \ size."
                       format: "int64"
                       type: "integer"
                     peakOccupiedNodeBytes:
@@ -6553,9 +6581,10 @@ spec:
                       format: "int64"
                       type: "integer"
                     peakUsedBytes:
-                      description: "Largest size of a copy before records were removed,\
-                        \ in bytes. The fall since then is an estimate of what a cold\
-                        \ start brings back."
+                      description: "Largest size of one copy of all records before\
+                        \ some were removed, in bytes. The operator compares it with\
+                        \ the current size to estimate how much deleted data a restart\
+                        \ brings back."
                       format: "int64"
                       type: "integer"
                     records:
@@ -6574,7 +6603,8 @@ spec:
                         type: "string"
                       type: "array"
                     totalBytes:
-                      description: "Size of the storage on that node, in bytes."
+                      description: "Size of the storage on the fullest Aerospike node,\
+                        \ in bytes."
                       format: "int64"
                       type: "integer"
                     usedPercent:
@@ -6803,8 +6833,8 @@ spec:
                     format: "int32"
                     type: "integer"
                   currentPod:
-                    description: "Number of the pod in progress, from 1. Of several,\
-                      \ the highest."
+                    description: "Position of the pod in progress, starting at 1.\
+                      \ If several pods are in progress, the highest position."
                     format: "int32"
                     type: "integer"
                   migrationStartPartitions:
@@ -6826,7 +6856,7 @@ spec:
                     type: "integer"
                   secondsLeft:
                     description: "Estimated seconds until the change ends. Absent\
-                      \ while there is no basis for it."
+                      \ while no estimate is possible."
                     format: "int32"
                     type: "integer"
                   secondsPerPod:

@@ -46,8 +46,9 @@ spec:
           spec:
             properties:
               allowNoBackup:
-                description: "Whether the restore completes without data if the source\
-                  \ has no complete backup. An unreachable store is always a failure."
+                description: "If true, the restore succeeds and restores nothing when\
+                  \ the source has no complete backup. An unreachable store is always\
+                  \ a failure."
                 type: "boolean"
               backupId:
                 description: "The directory of one backup at the source, as in status.backup.id.\
@@ -65,9 +66,10 @@ spec:
                 maxLength: 4096
                 type: "string"
               existingRecords:
-                description: "Fail (the default) needs empty namespaces. Keep restores\
-                  \ only the missing records. Overwrite also replaces those with the\
-                  \ same key. No record is deleted."
+                description: "What to do if the cluster already has records. Fail\
+                  \ (the default) requires empty Aerospike namespaces. Keep restores\
+                  \ only the missing records. Overwrite also replaces the cluster's\
+                  \ records with their versions from the backup. No record is deleted."
                 maxLength: 4096
                 type: "string"
               job:
@@ -385,8 +387,8 @@ spec:
                 maxItems: 1024
                 type: "array"
               source:
-                description: "The destination to which the backup was written, for\
-                  \ when its AerospikeBackup no longer exists."
+                description: "Where the backup is stored. Use this field instead of\
+                  \ backupName if the AerospikeBackup no longer exists."
                 properties:
                   azure:
                     description: "A container of Azure Blob Storage. Set exactly one\
@@ -423,7 +425,7 @@ spec:
                         type: "string"
                       prefix:
                         description: "Directory on the volume. Each backup is a subdirectory\
-                          \ of it. Use a separate one for each cluster."
+                          \ of it. Use a separate prefix for each cluster."
                         maxLength: 4096
                         type: "string"
                     required:
@@ -455,7 +457,7 @@ spec:
                         type: "string"
                       prefix:
                         description: "Directory in the bucket. Each backup is a subdirectory\
-                          \ of it. Use a separate one for each cluster."
+                          \ of it. Use a separate prefix for each cluster."
                         maxLength: 4096
                         type: "string"
                       region:
@@ -506,8 +508,8 @@ spec:
                 minimum: 0.0
                 type: "integer"
               awaitsFormerJob:
-                description: "Whether the next attempt waits for the Job or the pod\
-                  \ of the last one to go."
+                description: "Whether the next attempt is waiting until the previous\
+                  \ Job and its pod are gone."
                 type: "boolean"
               backup:
                 description: "The backup that was written, or that is restored."
@@ -554,8 +556,8 @@ spec:
                     minimum: 0.0
                     type: "integer"
                   warnings:
-                    description: "What the backup lacks, and whether it or a newer\
-                      \ one was unconfirmed."
+                    description: "Warnings that the backup lacks data, or that this\
+                      \ backup or a newer backup was unconfirmed."
                     items:
                       type: "string"
                     type: "array"
@@ -629,7 +631,7 @@ spec:
                 type: "object"
               clusterUID:
                 description: "UID of the cluster that the last attempt read or wrote.\
-                  \ A restore without it has written nothing."
+                  \ If a restore lacks this field, it has written no records."
                 type: "string"
               completionTime:
                 description: "Time at which the phase became Completed."

@@ -44,7 +44,7 @@ public enum PersistedKey {
   FORCE_RECONCILE(
       Kind.ANNOTATION,
       "acko.io/force-reconcile",
-      "an AerospikeCluster",
+      "an AerospikeCluster, a backup or a restore",
       Writer.USER,
       "Resets the circuit breaker and retries the reconcile now. The command acko "
           + "force-reconcile sets it, and the operator removes it afterwards."),
@@ -297,7 +297,7 @@ public enum PersistedKey {
       "acko.io/volume-state",
       "a PVC",
       Writer.OPERATOR,
-      "Says whether a server may have written to the volume."),
+      "Says whether a server may have written to the volume, so that initMethod erases the volume only once."),
   PREFLIGHT_FILE(
       Kind.ANNOTATION,
       "preflight.acko.io/FILE",
