@@ -7,6 +7,7 @@ import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.spec.MigrationSettings;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
 import java.util.Comparator;

@@ -14,6 +14,7 @@ import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RemovedMembers;
+import io.acko.domain.status.Milestones;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;

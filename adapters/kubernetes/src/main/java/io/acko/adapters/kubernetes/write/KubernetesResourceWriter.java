@@ -89,14 +89,6 @@ public final class KubernetesResourceWriter implements ResourceWriter {
 
   /**
    * Sends an apply as a dry run, and returns the failure if the API server rejects it. A conflict
-   * is ignored. Errors are also ignored while the object has managed fields of the Go operator,
-   * because only the real write transfers those fields.
-   *
-   * <p>A webhook without dry-run support causes a 400, which is not a permanent failure.
-   */
-  @Override
-  /**
-   * Sends an apply as a dry run, and returns the failure if the API server rejects it. A conflict
    * is ignored.
    *
    * <p>If the Go operator still manages fields of the object, every rejection is ignored. Those
@@ -105,6 +97,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
    *
    * <p>A webhook without dry-run support causes a 400, which is not a permanent failure.
    */
+  @Override
   public Optional<Failure> dryRun(ClusterResource owner, WriteStep.Apply step) {
     ApiPath path = path(owner, step).with("dryRun", "All");
     JsonObject body = step.manifest().body();
