@@ -55,6 +55,7 @@ class AccessControlTest {
   @Tag("B108")
   @Tag("F080")
   @Test
+  @Tag("full")
   void reportsEditionUnsupportedOnceAndStaysIdle() {
     Condition synced = cluster.condition(ConditionType.ACL_SYNCED).orElseThrow();
     assertThat(synced.status()).isEqualTo(Status.FALSE);

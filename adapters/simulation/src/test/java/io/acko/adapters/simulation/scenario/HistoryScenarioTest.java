@@ -380,6 +380,7 @@ class HistoryScenarioTest {
   }
 
   @Test
+  @Tag("full")
   void falseClaimOfFaultToleranceIsAViolation() {
     cluster.expectViolations("FaultToleranceOracle");
     FaultTolerance claim =

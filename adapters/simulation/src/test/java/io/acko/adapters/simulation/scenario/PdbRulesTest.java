@@ -16,6 +16,7 @@ import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Platform rules about PDBs: policies against a closed PDB, and PDBs that others have created. */
@@ -59,6 +60,7 @@ class PdbRulesTest {
   }
 
   @Test
+  @Tag("full")
   void upgradeWaitsUnderALaterPolicyUntilThePdbIsDisabled() {
     cluster.start().advance(TWO_POLLS);
     List<String> pods = cluster.podUids();

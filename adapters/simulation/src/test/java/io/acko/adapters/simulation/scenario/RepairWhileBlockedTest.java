@@ -53,6 +53,7 @@ class RepairWhileBlockedTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("full")
   void restoresADeletedStatefulSet(Block block) {
     requireRestored(block, () -> env.user().delete(Kinds.STATEFUL_SET, STATEFUL_SET));
   }
