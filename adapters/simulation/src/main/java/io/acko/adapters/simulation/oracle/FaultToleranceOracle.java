@@ -167,6 +167,9 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
               && (pods.size() > 1 || claim.soleHolders().containsAll(pods))) {
             return;
           }
+          if (awaitsEviction(key)) {
+            return;
+          }
           if (isTied(key)) {
             exemptions.use(Exemption.CLOCK_SKEW);
           } else {
@@ -230,5 +233,25 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
             .toList();
     return versions.size() > 1
         && versions.stream().map(one -> one.at() + "/" + one.generation()).distinct().count() == 1;
+  }
+
+  /**
+   * Returns whether the cluster has evicted a record, and only servers that missed the eviction
+   * still have it. Such a server drops the record as soon as it joins, so it has no copy to
+   * protect.
+   */
+  private boolean awaitsEviction(String key) {
+    String namespace = client.namespace();
+    List<Server> servers = aerospike.mesh().running();
+    long cutoff =
+        servers.stream().mapToLong(server -> server.evictionCutoff(namespace)).max().orElse(0);
+    return servers.stream()
+        .allMatch(
+            server ->
+                server.nodeNamespace(namespace).flatMap(data -> data.record(key)).stream()
+                    .allMatch(
+                        record ->
+                            record.expiresAt() <= cutoff
+                                && server.evictionCutoff(namespace) < cutoff));
   }
 }
