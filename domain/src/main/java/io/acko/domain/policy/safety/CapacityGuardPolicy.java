@@ -15,12 +15,14 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.status.Category;
+import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Makes a spec wait if its storage sizes or limits leave too little room for the existing records.
@@ -80,44 +82,76 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Decides whether the spec must wait when the usage is unknown. The cluster may be down and need
-   * this spec to recover. The spec therefore waits only if it could evict records, which cannot be
-   * undone.
+   * Decides whether the spec must wait when the usage is unknown, for example because the operator
+   * cannot reach the servers. An accepted spec is not checked again, so a spec that reduces room
+   * waits until the servers report their usage.
+   *
+   * <p>The pods may need the spec in order to start. In that case the spec waits only if it could
+   * evict records, which cannot be undone.
    */
   private static PolicyResult withoutUsage(ReconcileContext context, String why) {
-    List<String> names = evictingSooner(context);
+    List<Usage> tightened = tightenedLimits(context);
     DataLossOverride consent = DataLossOverride.of(context.resource());
-    if (names.isEmpty()) {
+    List<String> evicting = namespaces(tightened.stream().filter(Usage::evicts));
+    if (!evicting.isEmpty()) {
+      return PolicyResult.waitFor(
+          Reason.SPEC_WOULD_LOSE_DATA,
+          NOT_APPLIED
+              + "namespace %s may evict records with the new size, threshold or replication factor. The operator cannot check this, because %s. Revert that edit until the cluster runs. Alternatively, %s"
+                  .formatted(evicting.getFirst(), why, consent.hint(evicting)));
+    }
+    if (tightened.isEmpty() || podsMayNeedSpec(context)) {
       return new PolicyResult.InSync();
     }
+    Usage first = tightened.getFirst();
     return PolicyResult.waitFor(
-        Reason.SPEC_WOULD_LOSE_DATA,
+        Reason.USAGE_UNKNOWN,
         NOT_APPLIED
-            + "namespace %s may evict records with the new size, threshold or replication factor. The operator cannot check this, because %s. Revert that edit until the cluster runs. Alternatively, %s"
-                .formatted(names.getFirst(), why, consent.hint(names)));
+            + "it brings namespace %s closer to %s. The operator cannot check that the records fit, because %s. Wait until the servers respond, or revert that edit. Alternatively, %s"
+                .formatted(
+                    first.namespace(),
+                    first.limit().setting(),
+                    why,
+                    consent.stopWritesHint(namespaces(tightened.stream()))),
+        RECHECK);
   }
 
   /**
-   * Returns the Aerospike namespaces that the spec brings closer to evicting records. If no server
-   * runs or the cluster has stopped for hibernation, namespaces without persistent storage are
-   * omitted.
+   * Returns whether waiting for the servers might never end. A failing pod may need the spec, for
+   * example for a lower memory limit. A hibernated cluster starts no pod while its spec waits.
    */
-  private static List<String> evictingSooner(ReconcileContext context) {
+  private static boolean podsMayNeedSpec(ReconcileContext context) {
+    return context.resource().hasStoppedForHibernation()
+        || context
+            .resource()
+            .status()
+            .problem(Category.POD)
+            .filter(Problem::needsPerson)
+            .isPresent();
+  }
+
+  /**
+   * Returns the limits that the records would reach sooner with the spec. If no server runs or the
+   * cluster has stopped for hibernation, namespaces without persistent storage have no records and
+   * are omitted.
+   */
+  private static List<Usage> tightenedLimits(ReconcileContext context) {
     ClusterResource resource = context.resource();
     Optional<ClusterSpec> applied = resource.appliedSpec();
     if (applied.isEmpty()) {
       return List.of();
     }
-    List<String> names =
-        RoomReduction.since(inEffect(context), context).stream()
-            .filter(Usage::evicts)
-            .map(Usage::namespace)
-            .distinct()
-            .collect(Collectors.toCollection(ArrayList::new));
-    if (context.observed().startedServers().isEmpty() || resource.hasStoppedForHibernation()) {
-      names.removeAll(NonPersistentNamespaces.namespaces(applied.get(), context.names()));
-    }
-    return names;
+    Set<String> emptied =
+        context.observed().startedServers().isEmpty() || resource.hasStoppedForHibernation()
+            ? NonPersistentNamespaces.namespaces(applied.get(), context.names())
+            : Set.of();
+    return RoomReduction.since(inEffect(context), context).stream()
+        .filter(usage -> !emptied.contains(usage.namespace()))
+        .toList();
+  }
+
+  private static List<String> namespaces(Stream<Usage> limits) {
+    return limits.map(Usage::namespace).distinct().toList();
   }
 
   private static ClusterSpec inEffect(ReconcileContext context) {

@@ -53,6 +53,35 @@ class CapacityGuardPolicyTest {
     assertThat(waitOf(cluster)).contains(Reason.SPEC_WOULD_LOSE_DATA);
   }
 
+  @Test
+  void limitBelowTheUsageKeepsWaitingWhileNoServerResponds() {
+    TestCluster cluster = edited("stop-writes-used-pct: 6");
+    cluster.podNames().forEach(pod -> cluster.pod(pod).unreachable());
+    cluster.reconcile();
+
+    assertThat(cluster.observed().resource().isSpecAccepted()).isFalse();
+    assertThat(waitOf(cluster)).contains(Reason.USAGE_UNKNOWN);
+    assertThat(waitOf(cluster.allowDataLoss("test"))).isEmpty();
+  }
+
+  @Test
+  void editThatAddsRoomDoesNotWaitWhileNoServerResponds() {
+    TestCluster cluster = edited("stop-writes-used-pct: 80");
+    cluster.podNames().forEach(pod -> cluster.pod(pod).unreachable());
+
+    assertThat(waitOf(cluster)).isEmpty();
+  }
+
+  @Test
+  void editThatMayRepairAPodDoesNotWaitForTheUsage() {
+    TestCluster cluster = edited("stop-writes-used-pct: 60");
+    cluster.podNames().forEach(pod -> cluster.pod(pod).unreachable());
+    cluster.pod("demo-0-2").down("CrashLoopBackOff");
+    cluster.reconcile();
+
+    assertThat(waitOf(cluster)).isEmpty();
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {"evict-used-pct: 60", "stop-writes-used-pct: 60", "stop-writes-avail-pct: 10"})
