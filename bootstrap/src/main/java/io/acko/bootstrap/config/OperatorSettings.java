@@ -150,8 +150,8 @@ public record OperatorSettings(
 
   private static ReconcileDelays delays(SettingReader reader) {
     // The cluster must be stable for the stability window before the operator stops a pod. If a
-    // scale-down closely follows a scale-up, the scale-down delay applies instead. It is meant to
-    // extend the wait, so it must be longer than the window.
+    // scale-down closely follows a scale-up, the longer of the window and the scale-down delay
+    // applies. A delay that does not exceed the window would therefore have no effect.
     requireLess(reader, Setting.STABILITY_WINDOW, Setting.SCALE_DOWN_DELAY);
     return new ReconcileDelays(
         reader.duration(Setting.STABILITY_WINDOW),

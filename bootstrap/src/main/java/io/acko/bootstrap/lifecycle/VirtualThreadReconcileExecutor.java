@@ -59,8 +59,9 @@ public final class VirtualThreadReconcileExecutor implements ReconcileExecutor, 
   private static final Duration WARM_UP = Duration.ofSeconds(10);
 
   /**
-   * The warm-up begins with one task (a reconcile or a poll) at a time. Each time this many tasks
-   * have ended, one more task may run concurrently.
+   * At the start of the warm-up, a reconcile starts only if no task (a reconcile or a poll) is
+   * running. Each time this many tasks have ended, the limit rises by one. Polls count towards the
+   * limit, but do not wait for it.
    */
   private static final int WARM_UP_STEP = 8;
 

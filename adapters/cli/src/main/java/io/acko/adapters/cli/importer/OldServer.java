@@ -29,8 +29,8 @@ record OldServer(ServerVersion oldest, ServerVersion newest) {
       return ANY;
     }
     // Servers 4.2 to 6.4 require memory-size, and later servers reject it. So a file from those
-    // servers always gives a range that ends at 6.4 or earlier. Any other file is assumed to be
-    // from 7.0 or later.
+    // servers always gives a range that ends at 6.4 or earlier. If the range ends later, the file
+    // is assumed to be from 7.0 or later.
     return dated.isUpTo("6.4") ? dated : dated.and(range("7.0.."));
   }
 

@@ -91,9 +91,9 @@ public final class KubernetesResourceWriter implements ResourceWriter {
    * Sends an apply as a dry run, and returns the failure if the API server rejects it. A conflict
    * is ignored.
    *
-   * <p>If the Go operator still manages fields of the object, every rejection is ignored. Those
-   * fields can cause a rejection that the real write avoids, because it first runs {@link
-   * FieldManagerMigration}.
+   * <p>If the Go operator manages fields of the object and this operator has not applied the object
+   * yet, every rejection is ignored. Those fields can cause a rejection that the real write avoids,
+   * because it first runs {@link FieldManagerMigration}.
    *
    * <p>A webhook without dry-run support causes a 400, which is not a permanent failure.
    */

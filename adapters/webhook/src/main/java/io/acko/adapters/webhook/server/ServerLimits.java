@@ -28,7 +28,8 @@ public final class ServerLimits {
 
   /**
    * The maximum number of connections. It exceeds the number of ephemeral ports of one client, so a
-   * single client cannot use up all connections. An idle connection uses no thread or buffer.
+   * single client cannot use up all connections. A connection that has never sent data uses no
+   * thread or buffer.
    */
   private static final int CONNECTIONS = 40_000;
 
