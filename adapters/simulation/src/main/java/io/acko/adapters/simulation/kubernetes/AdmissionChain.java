@@ -78,8 +78,9 @@ final class AdmissionChain {
   }
 
   /**
-   * Rejects a new pod whose service account or priority class does not exist. In Kubernetes, the
-   * admission plugins ServiceAccount and Priority check this while they mutate the pod.
+   * Rejects a new pod whose service account or priority class has the name {@link
+   * StoredObject#ABSENT}, which stands for a missing object. In Kubernetes, the admission plugins
+   * ServiceAccount and Priority check this while they mutate the pod.
    */
   private static Optional<Rejected> absentReference(WriteRequest request) {
     if (!request.kind().equals(Kinds.POD) || !request.isCreate()) {

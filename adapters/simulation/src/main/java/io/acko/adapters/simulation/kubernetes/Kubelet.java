@@ -123,8 +123,8 @@ final class Kubelet implements StoreChange.Listener {
   }
 
   /**
-   * Mounts the volumes and then runs the init containers. If a volume refers to an object that does
-   * not exist, the pod stays in ContainerCreating.
+   * Mounts the volumes and then runs the init containers. If a volume refers to a Secret or
+   * ConfigMap with the name {@link StoredObject#ABSENT}, the pod stays in ContainerCreating.
    */
   private void mount(StoredObject seen) {
     if (seen.mountsAbsentObject()) {

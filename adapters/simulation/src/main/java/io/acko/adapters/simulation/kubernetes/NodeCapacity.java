@@ -8,8 +8,8 @@ import java.util.Optional;
 /**
  * The scheduling capacity of a Kubernetes node.
  *
- * @param pods how many pods the node has CPU and memory for. A pod that requests no resources fits
- *     even beyond this limit, unless the limit is 0
+ * @param pods how many pods the node has CPU and memory for. A pod whose containers all set their
+ *     CPU and memory requests to 0 fits even beyond this limit, unless the limit is 0
  * @param taint the key of its {@code NoSchedule} taint, if any
  */
 public record NodeCapacity(int pods, Optional<String> taint) {
@@ -22,7 +22,6 @@ public record NodeCapacity(int pods, Optional<String> taint) {
 
   /**
    * The name of a zone without Kubernetes nodes. A pod that requires this zone cannot be scheduled.
-   * Any other zone name matches every node.
    */
   public static final String EMPTY_ZONE = "empty-zone";
 

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 public final class SimulatedKubernetes {
   /**
    * The zones of the Kubernetes nodes. The simulated scheduler ignores a node affinity for any
-   * other zone.
+   * other zone, except for {@link NodeCapacity#EMPTY_ZONE}.
    */
   public static final List<String> ZONES = List.of("east", "north", "west");
 

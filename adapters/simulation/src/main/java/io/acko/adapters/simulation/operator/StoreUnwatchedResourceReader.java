@@ -32,10 +32,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Reads the resources that the operator does not watch from the simulated API server. The
- * simulation assumes that all CRDs and PriorityClasses exist, and has no ResourceQuota objects. A
- * volume is node-local only if {@link SimulatedKubernetes#loseVolumesOf} has simulated the loss of
- * its machine.
+ * Reads the resources that the operator does not watch from the simulated API server. This reader
+ * reports no missing CRD or PriorityClass, and no ResourceQuota objects. A volume is node-local
+ * only if {@link SimulatedKubernetes#loseVolumesOf} has simulated the loss of its machine.
  */
 public final class StoreUnwatchedResourceReader implements UnwatchedResourceReader {
   private final SimulatedKubernetes kubernetes;

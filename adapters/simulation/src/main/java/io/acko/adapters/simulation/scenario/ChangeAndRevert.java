@@ -14,7 +14,7 @@ import java.util.List;
 
 /**
  * Changes the spec of a stable cluster and reverts it. The Kubernetes objects must then be the same
- * as before.
+ * as before, except for the PVCs and the PDB.
  */
 final class ChangeAndRevert {
   private static final double SHARE = 0.2;

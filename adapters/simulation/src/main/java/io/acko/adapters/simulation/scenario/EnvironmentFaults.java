@@ -26,7 +26,8 @@ final class EnvironmentFaults {
   private static final double SHARE = 0.3;
 
   /**
-   * Each fault type draws its mean interval, in seconds, between this value and {@link #RAREST}.
+   * Each fault type draws its mean interval, in seconds, between this value and {@link #RAREST}. A
+   * short run reduces the interval in proportion to its length.
    */
   private static final double MOST_FREQUENT = 15;
 

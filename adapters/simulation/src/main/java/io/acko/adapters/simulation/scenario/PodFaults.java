@@ -160,8 +160,8 @@ final class PodFaults {
   }
 
   /**
-   * Fails the pod's Kubernetes node. The node stays down, reboots, or only loses its connection to
-   * the API server while the Aerospike server keeps running.
+   * Fails the pod's Kubernetes node. The node stays down until the pod has been removed, reboots,
+   * or only loses its connection to the API server while the Aerospike server keeps running.
    */
   private void loseHost(ScheduledAction scheduled, StoredObject pod) {
     Duration outage =

@@ -62,7 +62,7 @@ public record ClusterTimeline(
 
   /**
    * Returns the part of this timeline from {@code begin} to {@code end}, with times relative to
-   * {@code begin}.
+   * {@code begin}. Attempts and statuses after {@code end} are kept.
    */
   ClusterTimeline within(Duration begin, Duration end) {
     return new ClusterTimeline(

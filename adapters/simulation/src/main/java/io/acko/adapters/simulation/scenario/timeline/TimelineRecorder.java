@@ -48,8 +48,8 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
   }
 
   /**
-   * Returns the failed reconciles so far, and the successful ones that ended a series of failures.
-   * Their times count from the start of the simulation.
+   * Returns the reconciles so far whose failure the breaker counted, and the reconciles that ended
+   * a series of failures. Their times count from the start of the simulation.
    */
   public List<Attempt> attempts() {
     return List.copyOf(recorder.attempts());
