@@ -1,6 +1,7 @@
 package io.acko.domain.admission;
 
 import io.acko.domain.admission.rules.ValidatedResourceKind;
+import io.acko.domain.aerospike.validation.ConfigValidationResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
@@ -25,6 +26,16 @@ public final class AcceptedSpecs {
       return ClusterSpec.read(document);
     }
 
+    /**
+     * Returns whether admission has warned that it leaves a setting to the server. It does so if
+     * the image may be newer than the parameter table, so the server may reject such a spec.
+     */
+    public boolean hasUncheckedSetting() {
+      return admit(document) instanceof AdmissionResult.Allowed(var warnings)
+          && warnings.stream()
+              .anyMatch(one -> one.rule().equals(ConfigValidationResult.LEFT_TO_SERVER));
+    }
+
     @Override
     public String toString() {
       return "spec " + number + " of -Dproperty.seed=" + seed;
@@ -42,6 +53,10 @@ public final class AcceptedSpecs {
 
   /** Returns whether a cluster with this spec is admitted. */
   static boolean isAllowed(JsonObject spec) {
+    return admit(spec) instanceof AdmissionResult.Allowed;
+  }
+
+  private static AdmissionResult admit(JsonObject spec) {
     JsonObject object =
         JsonObject.build()
             .put(
@@ -53,8 +68,7 @@ public final class AcceptedSpecs {
             .put("spec", spec)
             .build();
     return SpecValidator.validate(
-            AdmissionRequest.of(
-                AdmissionOperation.CREATE, ValidatedResourceKind.CLUSTER, Optional.empty(), object))
-        instanceof AdmissionResult.Allowed;
+        AdmissionRequest.of(
+            AdmissionOperation.CREATE, ValidatedResourceKind.CLUSTER, Optional.empty(), object));
   }
 }

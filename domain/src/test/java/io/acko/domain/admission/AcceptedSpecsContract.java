@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.PropertySeed;
 import io.acko.domain.aerospike.config.AerospikeNodeId;
 import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import java.util.List;
@@ -23,8 +22,8 @@ public abstract class AcceptedSpecsContract {
   /** Returns the number of specs to test. */
   protected abstract int count();
 
-  /** Returns whether the server under test has the spec's version. */
-  protected boolean runs(ServerVersion version) {
+  /** Returns whether the server under test is expected to run the spec. */
+  protected boolean runs(AcceptedSpecs.Accepted accepted) {
     return true;
   }
 
@@ -38,7 +37,7 @@ public abstract class AcceptedSpecsContract {
   @Test
   void serverStartsWithEveryAdmittedSpec() {
     AcceptedSpecs.of(SEED)
-        .filter(accepted -> runs(ServerVersion.ofImage(accepted.spec().image())))
+        .filter(this::runs)
         .limit(count())
         .forEach(
             accepted -> {

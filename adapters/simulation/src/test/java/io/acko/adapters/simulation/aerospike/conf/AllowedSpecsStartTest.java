@@ -16,10 +16,14 @@ class AllowedSpecsStartTest extends AcceptedSpecsContract {
     return 1000;
   }
 
-  /** The simulated server models only 8.1, and 8.0 allows smaller sizes. */
+  /**
+   * The simulated server models only 8.1, and 8.0 allows smaller sizes. If admission warns that it
+   * cannot check a setting, the preflight tests that setting instead.
+   */
   @Override
-  protected boolean runs(ServerVersion desired) {
-    return desired.compareTo(new ServerVersion(8, 1, 0)) >= 0;
+  protected boolean runs(AcceptedSpecs.Accepted accepted) {
+    ServerVersion desired = ServerVersion.ofImage(accepted.spec().image());
+    return desired.compareTo(new ServerVersion(8, 1, 0)) >= 0 && !accepted.hasUncheckedSetting();
   }
 
   @Override
