@@ -3,6 +3,7 @@ package io.acko.domain.policy.safety;
 import io.acko.domain.api.Provisional;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.Limit;
+import io.acko.domain.capacity.NodeMemory;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.checks.CapacityChecks;
 import io.acko.domain.disruption.facts.CapacityFacts;
@@ -107,7 +108,7 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
     return PolicyResult.waitFor(
         Reason.USAGE_UNKNOWN,
         NOT_APPLIED
-            + "it brings namespace %s closer to %s. The operator cannot check that the records fit, because %s. Wait until the servers respond, or revert that edit. Alternatively, %s"
+            + "it brings namespace %s closer to %s. The operator cannot check that the records fit, because %s. Wait until the servers report their usage, or revert that edit. Alternatively, %s"
                 .formatted(
                     first.namespace(),
                     first.limit().setting(),
@@ -117,17 +118,24 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Returns whether waiting for the servers might never end. A failing pod may need the spec, for
-   * example for a lower memory limit. A hibernated cluster starts no pod while its spec waits.
+   * Returns whether waiting for the usage might never end, which is so in three cases:
+   *
+   * <ul>
+   *   <li>A hibernated cluster starts no pod while its spec waits.
+   *   <li>Servers with different replication factors may form no cluster until the spec is applied.
+   *   <li>A pod does not run, and might start with the new memory limit of the spec.
+   * </ul>
    */
   private static boolean podsMayNeedSpec(ReconcileContext context) {
-    return context.resource().hasStoppedForHibernation()
-        || context
-            .resource()
-            .status()
-            .problem(Category.POD)
+    ClusterSpec earlier = inEffect(context);
+    if (context.resource().hasStoppedForHibernation()
+        || RoomReduction.isChangingFactors(context, earlier)) {
+      return true;
+    }
+    return NodeMemory.limitIn(context.spec()) != NodeMemory.limitIn(earlier)
+        && context.resource().status().problems().stream()
             .filter(Problem::needsPerson)
-            .isPresent();
+            .anyMatch(problem -> problem.is(Category.POD) || problem.is(Category.NODE));
   }
 
   /**

@@ -124,7 +124,7 @@ public final class RoomReduction {
    * Returns whether some nodes already have a new replication factor, for example because the
    * operator crashed halfway. The other nodes must then get it too.
    */
-  private static boolean isChangingFactors(ReconcileContext context, ClusterSpec earlier) {
+  static boolean isChangingFactors(ReconcileContext context, ClusterSpec earlier) {
     ReplicationFactors accepted = ReplicationFactors.of(earlier);
     return context.safety().nodes().stream()
         .anyMatch(node -> ReplicationFactors.of(node).map(accepted::differFrom).is(true));

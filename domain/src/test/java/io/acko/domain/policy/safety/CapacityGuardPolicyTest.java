@@ -73,9 +73,22 @@ class CapacityGuardPolicyTest {
   }
 
   @Test
-  void editThatMayRepairAPodDoesNotWaitForTheUsage() {
+  void lowerThresholdWaitsForTheUsageAlthoughAPodFails() {
     TestCluster cluster = edited("stop-writes-used-pct: 60");
     cluster.podNames().forEach(pod -> cluster.pod(pod).unreachable());
+    cluster.pod("demo-0-2").down("CrashLoopBackOff");
+    cluster.reconcile();
+
+    assertThat(waitOf(cluster)).contains(Reason.USAGE_UNKNOWN);
+  }
+
+  @Test
+  void lowerMemoryLimitWaitsForTheUsageUnlessAPodFails() {
+    TestCluster cluster =
+        overlaid("{podSpec: {aerospikeContainer: {resources: {limits: {memory: 3Gi}}}}}");
+    cluster.podNames().forEach(pod -> cluster.pod(pod).unreachable());
+    assertThat(waitOf(cluster)).contains(Reason.USAGE_UNKNOWN);
+
     cluster.pod("demo-0-2").down("CrashLoopBackOff");
     cluster.reconcile();
 
@@ -132,10 +145,13 @@ class CapacityGuardPolicyTest {
   }
 
   private static TestCluster edited(String limit) {
+    return overlaid(SPEC.formatted(limit));
+  }
+
+  private static TestCluster overlaid(String edit) {
     TestCluster cluster = TestCluster.stable(3);
     cluster.reconcile();
-    return cluster.withSpec(
-        ClusterSpec.read(cluster.spec().document().overlaidBy(Doc.of(SPEC.formatted(limit)))));
+    return cluster.withSpec(ClusterSpec.read(cluster.spec().document().overlaidBy(Doc.of(edit))));
   }
 
   private static Optional<Reason> waitOf(TestCluster cluster) {
