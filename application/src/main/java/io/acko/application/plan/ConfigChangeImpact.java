@@ -78,6 +78,9 @@ public record ConfigChangeImpact(int rack, List<String> pods, Optional<ConfigUpd
         .rack(pod.rack())
         .map(rack -> ServerConfig.of(stored.spec(), rack))
         .filter(config -> config.hash(stored.names()).equals(pod.revision().configHash()))
-        .map(now -> new ConfigUpdate(now.changeTo(next, stored.names(), desired), false));
+        .map(
+            now ->
+                new ConfigUpdate(
+                    now.changeTo(next, stored.names(), desired), /* avoidsRestart= */ false));
   }
 }

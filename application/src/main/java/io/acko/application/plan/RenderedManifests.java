@@ -103,7 +103,7 @@ public record RenderedManifests(
             uid,
             ResourceVersion.ZERO,
             1,
-            false,
+            /* deleting= */ false,
             Collections.emptySortedSet(),
             Collections.emptySortedMap(),
             spec,

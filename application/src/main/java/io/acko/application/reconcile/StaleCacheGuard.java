@@ -45,7 +45,8 @@ public record StaleCacheGuard(
     ResourceVersion newest,
     boolean statusUncertain) {
   static final StaleCacheGuard NONE =
-      new StaleCacheGuard(Collections.emptySortedMap(), ResourceVersion.ZERO, false);
+      new StaleCacheGuard(
+          Collections.emptySortedMap(), ResourceVersion.ZERO, /* statusUncertain= */ false);
 
   /**
    * If reading the Aerospike nodes takes longer than this limit, the operator removes no pod.

@@ -52,7 +52,7 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
   }
 
   @Override
-  public Reading<ChangePreview> plan(ClusterSpec desired, TemplateChange templates) {
+  public Reading<ChangePreview> plan(ClusterSpec desired, TemplateChange templateChange) {
     if (problem.isPresent()) {
       return new Reading.Unknown<>(problem.get());
     }
@@ -64,7 +64,7 @@ final class SimulatedPlanCluster implements PlanSimulator.SimulatedCluster {
             ports.infoReader(),
             ports.commander(),
             ports.time())
-        .planSimulated(key, desired, templates);
+        .planSimulated(key, desired, templateChange);
   }
 
   @Override

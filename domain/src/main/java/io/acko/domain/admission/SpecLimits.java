@@ -62,7 +62,7 @@ public final class SpecLimits {
     int remaining = MAX_VALUES;
     for (Map.Entry<String, JsonValue> field : spec.entries().entrySet()) {
       String name = field.getKey();
-      Optional<String> excess = excess(name, field.getValue(), 1, false);
+      Optional<String> excess = excess(name, field.getValue(), 1, /* inLongText= */ false);
       int size = excess.isPresent() ? 0 : size(field.getValue());
       if (excess.isPresent() || size > remaining) {
         String why = excess.orElse(name + " takes the spec beyond " + MAX_VALUES + " values");

@@ -15,7 +15,8 @@ import java.util.Optional;
  *
  * <p>When a resource is copied, the copy keeps the annotations but loses the status, so it would
  * run again. The operator therefore records the UID of the cluster in an annotation. It refuses a
- * resource that has this annotation but no status, or whose annotation names another cluster.
+ * resource that has this annotation although the operator has not written its status, or whose
+ * annotation names another cluster.
  */
 final class ClusterBinding {
   /**
@@ -27,17 +28,19 @@ final class ClusterBinding {
   private ClusterBinding() {}
 
   /**
-   * Returns why the resource must not run; empty if it may run. A resource in the phase {@code
-   * Failed} is not checked, so that the user can request a retry.
+   * Returns why the resource must not run; empty if it may run. A backup schedule is not checked. A
+   * resource in the phase {@code Failed} is not checked, so that the user can request a retry.
    */
   static Optional<Failure> violation(BackupObservation observed) {
     BackupResource resource = observed.resource();
     String accepted = resource.metadata().annotations().get(ANNOTATION);
     Optional<BackupStatus> status = BackupPlanner.transferStatus(resource);
+    // Only a schedule gives an empty Optional. A backup or restore always has a status object.
     if (accepted == null || status.isEmpty() || status.get().phase() == BackupPhase.FAILED) {
       return Optional.empty();
     }
-    if (status.get().observedGeneration() == 0) {
+    boolean statusNeverWritten = status.get().observedGeneration() == 0;
+    if (statusNeverWritten) {
       return Optional.of(
           new Failure.Rejected(
               FailureReason.ALREADY_ACCEPTED,

@@ -62,7 +62,7 @@ public record DefaultSecurityContext(PodProfile profile, boolean openShift) {
     return JsonObject.build()
         .put("allowPrivilegeEscalation", false)
         .put("readOnlyRootFilesystem", true)
-        .put("capabilities", capabilities(true))
+        .put("capabilities", capabilities(/* nonRoot= */ true))
         .build();
   }
 

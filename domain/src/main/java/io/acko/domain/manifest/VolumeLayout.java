@@ -43,7 +43,15 @@ record VolumeLayout(
 
   static final String CONFIG_MAP_VOLUME = "aerospike-config-map";
   private static final String CONFIG_VOLUME = "aerospike-config";
+
+  /**
+   * The volume with the operator's command to initialize or wipe volumes. In the names of this
+   * volume, its directory and its file, "order" means that command, not a sequence.
+   */
   private static final String COMMAND_VOLUME = "aerospike-order";
+
+  private static final String COMMAND_DIRECTORY = "/order";
+  private static final String COMMAND_FILE = "order";
   private static final String GATE_VOLUME = "aerospike-readiness-gate";
   private static final String PREPARE_DIRECTORY = "/volumes/";
   private static final JsonObject CONFIG_MAP_MOUNT = readOnlyMount(CONFIG_MAP_VOLUME, "/configmap");
@@ -54,7 +62,7 @@ record VolumeLayout(
    * which the script records its progress, and the file with the operator's command.
    */
   static final List<JsonValue> SCRIPT_MOUNTS =
-      List.of(CONFIG_MAP_MOUNT, CONFIG_MOUNT, readOnlyMount(COMMAND_VOLUME, "/order"));
+      List.of(CONFIG_MAP_MOUNT, CONFIG_MOUNT, readOnlyMount(COMMAND_VOLUME, COMMAND_DIRECTORY));
 
   /** The volumes of the pod that are not PVCs. */
   JsonArray podVolumes() {
@@ -81,7 +89,7 @@ record VolumeLayout(
       volumes.add(annotationVolume(GATE_VOLUME, "state", ObjectNames.READINESS_GATE_STATE));
     }
     if (mark.isPresent()) {
-      volumes.add(annotationVolume(COMMAND_VOLUME, "order", ObjectNames.VOLUME_INIT_COMMAND));
+      volumes.add(annotationVolume(COMMAND_VOLUME, COMMAND_FILE, ObjectNames.VOLUME_INIT_COMMAND));
     }
     if (refills) {
       volumes.add(
@@ -145,12 +153,15 @@ record VolumeLayout(
   /** The mounts of the init container that initializes and wipes volumes. */
   JsonArray prepareMounts() {
     List<JsonValue> mounts = new ArrayList<>(SCRIPT_MOUNTS);
-    preparedVolumes(false).forEach(name -> mounts.add(mount(name, PREPARE_DIRECTORY + name)));
+    preparedVolumes(/* block= */ false)
+        .forEach(name -> mounts.add(mount(name, PREPARE_DIRECTORY + name)));
     return JsonArray.of(mounts);
   }
 
   List<JsonObject> prepareDevices() {
-    return preparedVolumes(true).map(name -> device(name, PREPARE_DIRECTORY + name)).toList();
+    return preparedVolumes(/* block= */ true)
+        .map(name -> device(name, PREPARE_DIRECTORY + name))
+        .toList();
   }
 
   private Stream<String> preparedVolumes(boolean block) {

@@ -47,7 +47,8 @@ public record KubernetesNodeHealth(
 
   /** Returns the health of a node whose Node object does not exist. */
   public static KubernetesNodeHealth deleted(String name) {
-    return new KubernetesNodeHealth(name, State.DELETED, Optional.empty(), false);
+    return new KubernetesNodeHealth(
+        name, State.DELETED, Optional.empty(), /* outOfService= */ false);
   }
 
   /** Returns whether no kubelet reports for this node. */

@@ -32,7 +32,8 @@ public record ServiceState(
     Instant at) {
   /** The state before the first reading. */
   public static final ServiceState NONE =
-      new ServiceState(List.of(), Collections.emptySortedMap(), false, Instant.EPOCH);
+      new ServiceState(
+          List.of(), Collections.emptySortedMap(), /* isSteady= */ false, Instant.EPOCH);
 
   public ServiceState {
     faults = List.copyOf(faults);

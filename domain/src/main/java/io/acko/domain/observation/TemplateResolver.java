@@ -125,7 +125,7 @@ public record TemplateResolver(
                     name,
                     template.text("metadata", "resourceVersion").orElse(""),
                     now.truncatedTo(ChronoUnit.SECONDS),
-                    true,
+                    /* synced= */ true,
                     values(template)));
   }
 

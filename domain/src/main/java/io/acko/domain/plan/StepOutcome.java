@@ -74,7 +74,7 @@ public sealed interface StepOutcome {
    */
   record Deferred(String message, Duration retryDelay, boolean rejected) implements StepOutcome {
     public Deferred(String message, Duration retryDelay) {
-      this(message, retryDelay, false);
+      this(message, retryDelay, /* rejected= */ false);
     }
   }
 

@@ -97,7 +97,9 @@ final class PlanBuilder {
    * {@code dependencies} have succeeded.
    */
   void add(ReconcilePolicy policy, Dependency... dependencies) {
-    evaluate(policy, new Placement(PlannedStep.Role.REQUIRED, List.of(dependencies), true));
+    evaluate(
+        policy,
+        new Placement(PlannedStep.Role.REQUIRED, List.of(dependencies), /* sequential= */ true));
   }
 
   /**
@@ -105,7 +107,9 @@ final class PlanBuilder {
    * depend on writes for another rack.
    */
   void addIndependent(ReconcilePolicy policy, Dependency... dependencies) {
-    evaluate(policy, new Placement(PlannedStep.Role.REQUIRED, List.of(dependencies), false));
+    evaluate(
+        policy,
+        new Placement(PlannedStep.Role.REQUIRED, List.of(dependencies), /* sequential= */ false));
   }
 
   /**
@@ -113,7 +117,9 @@ final class PlanBuilder {
    * accepted spec.
    */
   void addProtective(ReconcilePolicy policy, Dependency... dependencies) {
-    evaluate(policy, new Placement(PlannedStep.Role.PROTECTIVE, List.of(dependencies), false));
+    evaluate(
+        policy,
+        new Placement(PlannedStep.Role.PROTECTIVE, List.of(dependencies), /* sequential= */ false));
   }
 
   /**
@@ -123,7 +129,13 @@ final class PlanBuilder {
    */
   void addAccepted(ReconcilePolicy policy, Dependency... dependencies) {
     if (!inEffect.specUnverified()) {
-      evaluate(policy, new Placement(PlannedStep.Role.REQUIRED, List.of(dependencies), true, true));
+      evaluate(
+          policy,
+          new Placement(
+              PlannedStep.Role.REQUIRED,
+              List.of(dependencies),
+              /* sequential= */ true,
+              /* usesAcceptedSpec= */ true));
     }
   }
 
@@ -146,7 +158,8 @@ final class PlanBuilder {
 
   /** Adds steps whose failure affects only the condition {@code Degraded}. */
   void addMonitoring(ReconcilePolicy policy) {
-    evaluate(policy, new Placement(PlannedStep.Role.MONITORING, List.of(), false));
+    evaluate(
+        policy, new Placement(PlannedStep.Role.MONITORING, List.of(), /* sequential= */ false));
   }
 
   private void evaluate(ReconcilePolicy policy, Placement placement) {

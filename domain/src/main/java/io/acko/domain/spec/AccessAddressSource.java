@@ -32,13 +32,14 @@ public record AccessAddressSource(AccessAddressType type, Origin origin, boolean
     String type = policy.text(accessType.field()).orElse("pod");
     boolean nodePort = via == NetworkSettings.ServiceType.NODE_PORT;
     return switch (type) {
-      case "pod" -> Optional.of(new AccessAddressSource(accessType, Origin.POD, false));
+      case "pod" ->
+          Optional.of(new AccessAddressSource(accessType, Origin.POD, /* nodePort= */ false));
       case "hostInternal" ->
           Optional.of(new AccessAddressSource(accessType, Origin.HOST, nodePort));
       case "hostExternal" ->
           Optional.of(
               via == NetworkSettings.ServiceType.LOAD_BALANCER
-                  ? new AccessAddressSource(accessType, Origin.LOAD_BALANCER, false)
+                  ? new AccessAddressSource(accessType, Origin.LOAD_BALANCER, /* nodePort= */ false)
                   : new AccessAddressSource(accessType, Origin.HOST_EXTERNAL, nodePort));
       case "configuredIP" ->
           Optional.of(new AccessAddressSource(accessType, Origin.HOST_CONFIGURED, nodePort));

@@ -7,7 +7,7 @@ import java.util.Optional;
 public record IntOrPercent(int number, boolean percent) {
 
   /** Zero pods. */
-  public static final IntOrPercent NONE = new IntOrPercent(0, false);
+  public static final IntOrPercent NONE = new IntOrPercent(0, /* percent= */ false);
 
   /** Parses {@code 2} or {@code "25%"}; empty for anything else. */
   public static Optional<IntOrPercent> read(Optional<JsonValue> value) {

@@ -4,20 +4,21 @@ import io.acko.domain.json.ApiEnum;
 
 /** How a volume is initialized or wiped. The names are the Go operator's. */
 public enum VolumeInitMethod implements ApiEnum {
-  NONE("none", true, true),
+  NONE("none", /* forDirectories= */ true, /* forDevices= */ true),
   /**
    * Deletes all files, including the hidden ones that the Go operator leaves (F064 in
    * known-faults.md).
    */
-  DELETE_FILES("deleteFiles", true, false),
+  DELETE_FILES("deleteFiles", /* forDirectories= */ true, /* forDevices= */ false),
   /**
    * Zeroes the whole device; the Go operator zeroes only the first 1 MiB (F064 in known-faults.md).
    */
-  DD("dd", false, true),
-  BLKDISCARD("blkdiscard", false, true),
+  DD("dd", /* forDirectories= */ false, /* forDevices= */ true),
+  BLKDISCARD("blkdiscard", /* forDirectories= */ false, /* forDevices= */ true),
   /** Zeroes the Aerospike device header, so that the server treats the device as empty. */
-  HEADER_CLEANUP("headerCleanup", false, true),
-  BLKDISCARD_WITH_HEADER_CLEANUP("blkdiscardWithHeaderCleanup", false, true);
+  HEADER_CLEANUP("headerCleanup", /* forDirectories= */ false, /* forDevices= */ true),
+  BLKDISCARD_WITH_HEADER_CLEANUP(
+      "blkdiscardWithHeaderCleanup", /* forDirectories= */ false, /* forDevices= */ true);
 
   private final String text;
   private final boolean forDirectories;

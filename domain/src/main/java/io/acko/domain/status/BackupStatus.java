@@ -41,7 +41,7 @@ public record BackupStatus(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          false);
+          /* awaitsFormerJob= */ false);
 
   public BackupStatus {
     conditions = List.copyOf(conditions);

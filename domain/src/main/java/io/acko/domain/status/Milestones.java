@@ -40,8 +40,8 @@ public record Milestones(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          false,
-          false);
+          /* hasMonitoringObjects= */ false,
+          /* acceptedSpecFails= */ false);
 
   /** Returns a copy that records a bootstrap that has not ended. */
   public Milestones withUnfinishedBootstrap() {

@@ -47,7 +47,7 @@ public record NamespaceStatus(
    *     usage again, and the size of the truncation is then no longer visible
    */
   public record DiskPeak(long copyBytes, long nodeBytes, long usedBytes, boolean largeTruncation) {
-    public static final DiskPeak NONE = new DiskPeak(0, 0, 0, false);
+    public static final DiskPeak NONE = new DiskPeak(0, 0, 0, /* largeTruncation= */ false);
 
     /**
      * Estimates the most bytes that a starting node can load from its disk. The result is the

@@ -22,7 +22,8 @@ public record StorageSnapshot(
 
   /** Nothing is recorded. */
   public static final StorageSnapshot EMPTY =
-      new StorageSnapshot(new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), false);
+      new StorageSnapshot(
+          new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), /* acrossRacks= */ false);
 
   public StorageSnapshot {
     replicas = ImmutableSortedMap.copyOf(replicas);

@@ -59,7 +59,7 @@ public abstract class BackupRepositoryContract {
                   6_000_000_000L,
                   List.of(new BackupSummary.Namespace("test", 7, 8)),
                   List.of())),
-          true);
+          /* awaitsFormerJob= */ true);
 
   protected abstract BackupRepository repository();
 

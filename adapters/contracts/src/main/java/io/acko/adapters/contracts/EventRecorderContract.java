@@ -42,7 +42,7 @@ public abstract class EventRecorderContract {
         new Uid(uid),
         ResourceVersion.ZERO,
         1,
-        false,
+        /* deleting= */ false,
         new TreeSet<>(),
         new TreeMap<>(),
         ClusterSpec.read(JsonObject.EMPTY),

@@ -41,7 +41,7 @@ public abstract class JobRepositoryContract {
                     new BackupDestination.Pvc("backups", ""),
                     BackupJobSettings.DEFAULT,
                     "acko",
-                    false,
+                    /* openShift= */ false,
                     new JobTask.Find(Optional.empty()))));
   }
 

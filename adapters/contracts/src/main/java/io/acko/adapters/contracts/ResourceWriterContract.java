@@ -256,7 +256,7 @@ public abstract class ResourceWriterContract {
             new Uid("successor"),
             former.version(),
             1,
-            false,
+            /* deleting= */ false,
             former.finalizers(),
             former.annotations(),
             former.spec(),
@@ -614,7 +614,7 @@ public abstract class ResourceWriterContract {
     boolean before = environment().isReadinessGateTrue(owner.key(), pod);
 
     superseded(writer().write(owner, vouch(pod, !before, NONE)));
-    superseded(writer().write(owner, vouch("demo-9-9", true, NONE)));
+    superseded(writer().write(owner, vouch("demo-9-9", /* holds= */ true, NONE)));
 
     assertThat(environment().isReadinessGateTrue(owner.key(), pod)).isEqualTo(before);
   }

@@ -112,7 +112,9 @@ public abstract class UnwatchedResourceReaderContract {
     assertThat(requireNonNull(health.get(ready)).known().map(KubernetesNodeHealth::state))
         .contains(State.READY);
     assertThat(requireNonNull(health.get(lost)).known())
-        .contains(new KubernetesNodeHealth(lost, State.UNREACHABLE, Optional.of(since), false));
+        .contains(
+            new KubernetesNodeHealth(
+                lost, State.UNREACHABLE, Optional.of(since), /* outOfService= */ false));
     assertThat(health(reader(), ready)).containsOnlyKeys(ready);
   }
 

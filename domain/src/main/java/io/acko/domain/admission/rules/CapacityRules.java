@@ -50,14 +50,14 @@ final class CapacityRules {
               "{} is less than the {} MiB that the in-memory namespaces can use, so the "
                   + "server can be OOM-killed",
               "raise the limit above {} MiB, or reduce the namespace sizes",
-              input -> memory(input, true)),
+              input -> memory(input, /* exceedsLimit= */ true)),
           ValidationRule.warning(
               "memory-near-limit",
               MEMORY,
               "{} leaves under 20% for the index and the server, because the in-memory "
                   + "namespaces can use {} MiB",
               "raise the limit to at least {} MiB, or reduce the namespace sizes",
-              input -> memory(input, false)),
+              input -> memory(input, /* exceedsLimit= */ false)),
           ValidationRule.warning(
               "memory-below-idle-use",
               MEMORY,
@@ -145,7 +145,7 @@ final class CapacityRules {
     SpecField limit = memoryLimit(input);
     return bytes(limit).stream()
         .filter(bytes -> bytes.compareTo(IDLE_USE) < 0)
-        .filter(_ -> memory(input, true).findAny().isEmpty())
+        .filter(_ -> memory(input, /* exceedsLimit= */ true).findAny().isEmpty())
         .map(_ -> limit.invalid());
   }
 
@@ -153,10 +153,10 @@ final class CapacityRules {
    * Compares the size of the in-memory namespaces with the memory limit, for the rack that needs
    * the most memory.
    *
-   * @param above true to report data that exceeds the limit; false to report data that fits, but
-   *     takes more than {@link #MAX_DATA_FRACTION} of the limit
+   * @param exceedsLimit true to report data that exceeds the limit; false to report data that fits,
+   *     but takes more than {@link #MAX_DATA_FRACTION} of the limit
    */
-  private static Stream<RuleMatch> memory(ValidationInput input, boolean above) {
+  private static Stream<RuleMatch> memory(ValidationInput input, boolean exceedsLimit) {
     SpecField limit = memoryLimit(input);
     Optional<BigDecimal> available = bytes(limit);
     BigDecimal dataBytes =
@@ -169,14 +169,14 @@ final class CapacityRules {
         .filter(
             bytes ->
                 dataBytes.compareTo(bytes) > 0
-                    ? above
-                    : !above && dataBytes.compareTo(bytes.multiply(MAX_DATA_FRACTION)) > 0)
+                    ? exceedsLimit
+                    : !exceedsLimit && dataBytes.compareTo(bytes.multiply(MAX_DATA_FRACTION)) > 0)
         .map(
             _ ->
                 limit.invalid(
                     mebibytes(dataBytes),
                     mebibytes(
-                        above
+                        exceedsLimit
                             ? dataBytes
                             : dataBytes.divide(MAX_DATA_FRACTION, 0, RoundingMode.CEILING))));
   }

@@ -147,8 +147,9 @@ final class PvcRules {
             .flatMap(
                 storage ->
                     Stream.concat(
-                        unsupportedMethods(storage.at("filesystemVolumePolicy"), false),
-                        unsupportedMethods(storage.at("blockVolumePolicy"), true)));
+                        unsupportedMethods(
+                            storage.at("filesystemVolumePolicy"), /* block= */ false),
+                        unsupportedMethods(storage.at("blockVolumePolicy"), /* block= */ true)));
     return Stream.concat(ofVolumes, ofPolicies);
   }
 

@@ -123,7 +123,13 @@ record ChangeClassifier(ParameterTable table, FlattenedConfig before, FlattenedC
 
   ParameterChange change(ParameterKey key, ChangeImpact kind, String why) {
     return new ParameterChange(
-        key.description(), before.value(key), after.value(key), kind, why, List.of(), false);
+        key.description(),
+        before.value(key),
+        after.value(key),
+        kind,
+        why,
+        List.of(),
+        /* requiresAllNodes= */ false);
   }
 
   /**

@@ -73,7 +73,7 @@ public final class ConfigDiff {
                     : "namespaces are created at startup"
                         + (device ? ", and this one needs new devices" : ""),
                 List.of(),
-                false));
+                /* requiresAllNodes= */ false));
         allSections().stream()
             .filter(inner -> inner.label("namespace").equals(sectionPath.label("namespace")))
             .filter(inner -> inner.isWithin("namespace"))
@@ -112,7 +112,7 @@ public final class ConfigDiff {
                         ChangeImpact.NEW_VOLUME_OR_WIPE,
                         "the new storage engine starts without the existing data",
                         List.of(),
-                        false)));
+                        /* requiresAllNodes= */ false)));
     return changed;
   }
 

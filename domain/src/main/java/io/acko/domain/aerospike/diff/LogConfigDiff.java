@@ -37,7 +37,7 @@ final class LogConfigDiff {
               ChangeImpact.RESTART,
               "log sinks are opened at startup",
               List.of(),
-              false));
+              /* requiresAllNodes= */ false));
     }
     List<ParameterChange> changes = new ArrayList<>();
     for (int id = 0; id < old.size(); id++) {
@@ -103,6 +103,6 @@ final class LogConfigDiff {
         ChangeImpact.DYNAMIC,
         "log levels are dynamic",
         to.assignments().stream().map(one -> SetConfigCommand.logLevel(id, one)).toList(),
-        false);
+        /* requiresAllNodes= */ false);
   }
 }

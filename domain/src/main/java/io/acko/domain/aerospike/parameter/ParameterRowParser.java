@@ -82,8 +82,9 @@ record ParameterRowParser(String context, String name, List<String> cells) {
     String of = words.length > 1 ? words[1] : "";
     return switch (words[0]) {
       case "bool" -> new ValueType.Bool();
-      case "int", "size", "port" -> new ValueType.Int(NumberRange.parse(of), false);
-      case "pow2" -> new ValueType.Int(NumberRange.parse(of), true);
+      case "int", "size", "port" ->
+          new ValueType.Int(NumberRange.parse(of), /* powerOfTwo= */ false);
+      case "pow2" -> new ValueType.Int(NumberRange.parse(of), /* powerOfTwo= */ true);
       case "duration" -> new ValueType.Seconds(NumberRange.parse(of));
       case "enum" -> new EnumValueType(List.of(of.split(",")));
       case "hex" -> new HexValueType();

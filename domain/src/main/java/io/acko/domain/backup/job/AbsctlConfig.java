@@ -31,7 +31,7 @@ final class AbsctlConfig {
    */
   record Files(String namespace, String directory, boolean compressed) {
     static Files of(BackupId backup, String namespace) {
-      return new Files(namespace, backup + "/" + namespace, true);
+      return new Files(namespace, backup + "/" + namespace, /* compressed= */ true);
     }
 
     /** Returns whether a path, relative to the prefix, is directly in the directory. */

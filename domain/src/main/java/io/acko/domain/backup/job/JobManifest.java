@@ -190,7 +190,7 @@ public final class JobManifest {
       case JobTask.ListBackups list -> onHistory(JobStep.LIST_BACKUPS, list.confirm().isPresent());
       case JobTask.Describe describe ->
           onHistory(JobStep.LIST_BACKUPS, describe.confirm().isPresent());
-      case JobTask.Delete _ -> onHistory(JobStep.PLAN_DELETION, true);
+      case JobTask.Delete _ -> onHistory(JobStep.PLAN_DELETION, /* changesStore= */ true);
     };
   }
 

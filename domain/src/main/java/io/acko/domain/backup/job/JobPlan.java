@@ -39,7 +39,7 @@ public record JobPlan(Map<String, String> files, String report, boolean failed) 
   }
 
   static JobPlan next(Map<String, String> files) {
-    return new JobPlan(files, "", false);
+    return new JobPlan(files, "", /* failed= */ false);
   }
 
   static JobPlan end(JobResult result) {
@@ -53,11 +53,11 @@ public record JobPlan(Map<String, String> files, String report, boolean failed) 
   static JobPlan of(StoreDecisions.Decision decision) {
     String report = JobReport.text(decision.result());
     if (decision.result() instanceof JobResult.Failed) {
-      return new JobPlan(Map.of(), report, true);
+      return new JobPlan(Map.of(), report, /* failed= */ true);
     }
     Map<String, String> files = changes(decision.operations(), "remove");
     files.put("result", report);
-    return new JobPlan(files, decision.operations().isEmpty() ? report : "", false);
+    return new JobPlan(files, decision.operations().isEmpty() ? report : "", /* failed= */ false);
   }
 
   /**

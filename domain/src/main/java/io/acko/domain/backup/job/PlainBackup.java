@@ -68,10 +68,10 @@ record PlainBackup(List<Files> namespaces) {
     String directory = path.substring(0, path.lastIndexOf('/') + 1);
     Matcher header = HEADER.matcher(start);
     if (header.lookingAt()) {
-      return new Files(header.group(1), directory, false);
+      return new Files(header.group(1), directory, /* compressed= */ false);
     }
     String[] parts = (url + "/" + path).split("/", -1);
-    return new Files(parts[parts.length - 2], directory, true);
+    return new Files(parts[parts.length - 2], directory, /* compressed= */ true);
   }
 
   BackupSummary summary() {

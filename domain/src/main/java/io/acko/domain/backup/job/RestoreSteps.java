@@ -187,7 +187,9 @@ final class RestoreSteps {
         return JobPlan.end(AbsctlReport.missing(namespace));
       }
       Contents read = report.get().contents();
-      validated.add(new Expected(namespace, read.records(), read.indexes(), read.udfs(), true));
+      validated.add(
+          new Expected(
+              namespace, read.records(), read.indexes(), read.udfs(), /* hasFiles= */ true));
     }
     return JobPlan.end(judge(validated, List.of()));
   }

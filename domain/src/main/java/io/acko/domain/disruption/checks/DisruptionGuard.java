@@ -14,8 +14,15 @@ import java.util.Set;
  *
  * <p>One observation is not enough to act on: {@code DisruptionCheckResult} requires two
  * observations, some seconds apart.
+ *
+ * <p>A {@link SafetyResult.Safe} result contains the cluster key, an ID that changes whenever an
+ * Aerospike node joins or leaves. An empty string as the key still means that all checks passed. It
+ * occurs if the disruption does not depend on the other nodes (see {@link Effect#reliesOnCluster}),
+ * or if there is no other node to report a key.
  */
 public final class DisruptionGuard {
+  private static final String NO_KEY = "";
+
   private DisruptionGuard() {}
 
   /** Runs the checks that {@link Invariants} and {@link Scheduling} select for the request. */
@@ -38,9 +45,12 @@ public final class DisruptionGuard {
   }
 
   /**
-   * Returns the cluster key if the cluster is stable. The key is an ID that changes whenever an
-   * Aerospike node joins or leaves. This method stops at the first failed check. Running migrations
-   * are ignored if {@link Effect#skipsMigrations} is set in the context.
+   * Returns the cluster key if the cluster is stable, and an empty {@code Optional} otherwise. The
+   * key can be an empty string in the two cases that the class comment describes, but never if the
+   * effect in the context is {@link Effect#NONE}.
+   *
+   * <p>This method stops at the first failed check. Running migrations are ignored if {@link
+   * Effect#skipsMigrations} is set in the context.
    */
   public static Optional<String> stableKey(SafetyContext cluster) {
     Set<SafetyCheck> checks = Invariants.requiredFor(Effect.NONE);
@@ -70,6 +80,8 @@ public final class DisruptionGuard {
   }
 
   private static String key(SafetyContext context) {
-    return MembershipChecks.key(context).filter(_ -> context.effect().reliesOnCluster()).orElse("");
+    return MembershipChecks.key(context)
+        .filter(_ -> context.effect().reliesOnCluster())
+        .orElse(NO_KEY);
   }
 }

@@ -61,6 +61,38 @@ import java.util.Set;
  * keeps a copy". Each invariant has one method here. That method looks at what the disruption does
  * (its {@link Effect}), and adds each {@link SafetyCheck} that the invariant needs. See "Why it is
  * safe" in the design documents.
+ *
+ * <p>For example, an ordinary rolling restart stops a working member of the cluster ({@link
+ * Stops#MEMBER}), and the pod returns as the spec describes it ({@link Returns#AS_SPECIFIED}). The
+ * invariants then require these checks:
+ *
+ * <ul>
+ *   <li>{@link #evidence}: GENERATION_OBSERVED, STATEFULSETS_OBSERVED, NODES_REACHABLE,
+ *       KEY_CHANGED, USAGE_KNOWN, MIN_TWO_NODES, TARGET_READY
+ *   <li>{@link #oneAtATime}: REMOVED_PODS_GONE, OTHER_PODS_READY, REBALANCED, NO_MIGRATIONS,
+ *       STABLE, NO_OTHER_DISRUPTION
+ *   <li>{@link #currentCopySurvives}: REPLICA_AVAILABLE, REPLICAS_COMPLETE, NO_RECORDS_EVICTED
+ *   <li>{@link #noStaleCopyWins}: NO_CLOCK_SKEW
+ *   <li>{@link #oneCluster}: NODE_IDS_UNIQUE, SIZE, INTEGRITY, MEMBERSHIP, SAME_CLUSTER_KEY,
+ *       NAMESPACES_AGREE, REPLICATION_FACTOR_UNCHANGED
+ *   <li>{@link #serviceRemains}: NO_STOP_WRITES, UPDATED_PODS_READY, MINIMUM_LOWERED,
+ *       ENOUGH_CAPACITY, HOLD_PREPARED, RESTART_EFFECTIVE
+ * </ul>
+ *
+ * <p>The methods test the following properties of the effect. An ordinary restart has only the
+ * first two.
+ *
+ * <ul>
+ *   <li>{@link Effect#reliesOnCluster}: the state of the other Aerospike nodes matters. This is
+ *       false only if the pods will return and stopping them loses nothing that needs protection.
+ *   <li>{@link Effect#takesCopyAway}: a working member stops while the others run, or a pod that
+ *       may have data is removed permanently.
+ *   <li>{@link Effect#skipsMigrations}: the disruption may start while partitions migrate.
+ *   <li>{@link Effect#endsStall}: a working member restarts, because the migrations cannot finish
+ *       without that restart.
+ *   <li>{@link Effect#replacesBrokenPod}: a pod that is not a working member is recreated.
+ *   <li>{@link Effect#repairs}: either {@code endsStall} or {@code replacesBrokenPod} is true.
+ * </ul>
  */
 final class Invariants {
   /** The checks that fail for as long as partitions migrate. */
@@ -141,6 +173,7 @@ final class Invariants {
       require(UNREADY_POD_IGNORABLE, RECORDS_COUNTED);
     }
     if (effect.stops() == Stops.STORED_COPY) {
+      // The server cannot start. Its storage will be emptied and refilled from the other nodes.
       require(OTHERS_HOLD_RECORDS);
     } else if (effect.replacesBrokenPod() && effect.reliesOnCluster()) {
       require(LOSS_HISTORY_KNOWN, LOSSES_BELOW_REPLICATION_FACTOR, ISOLATED_NODE_EMPTY);
@@ -207,12 +240,15 @@ final class Invariants {
   }
 
   /**
-   * Returns whether the operator itself stops the pods. That is false for a pod eviction, which
-   * needs no checks of the spec. {@code PdbEvictionState} keeps evictions from overlapping with the
-   * operator's own disruptions.
+   * Returns whether the operator itself stops the pods. That is false for a pod eviction and for
+   * {@link Effect#NONE}. Only these two effects use {@link Returns#WITH_VOLUMES}.
+   *
+   * <p>A pod eviction needs no checks of the spec. {@code PdbEvictionState} keeps evictions from
+   * overlapping with the operator's own disruptions.
    */
   private boolean isByOperator() {
-    return effect.returns() != Returns.WITH_VOLUMES;
+    boolean isPodEvictionOrNone = effect.returns() == Returns.WITH_VOLUMES;
+    return !isPodEvictionOrNone;
   }
 
   private boolean needsRoom() {

@@ -27,7 +27,7 @@ public final class PreflightCleanupPolicy implements ReconcilePolicy {
   private static List<String> needed(ReconcileContext context) {
     return context.resource().deleting()
             || context.spec().paused()
-            || !context.validation().errors(true).isEmpty()
+            || !context.validation().errors(/* running= */ true).isEmpty()
         ? List.of()
         : Preflight.of(context.observed(), context.cache()).stream()
             .flatMap(preflight -> preflight.podsToKeep(context.now()).stream())

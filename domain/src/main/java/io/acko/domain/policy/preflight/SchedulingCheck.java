@@ -60,7 +60,9 @@ public final class SchedulingCheck {
         || !resource.lifecycle().hasPreflight()
         || resource.appliedSpec().equals(Optional.of(resource.spec()))
         || Preflight.untestedRacks(observed).isEmpty()
-        || !ValidatedSpec.of(resource, UnusedStorage.racks(observed)).errors(true).isEmpty()) {
+        || !ValidatedSpec.of(resource, UnusedStorage.racks(observed))
+            .errors(/* running= */ true)
+            .isEmpty()) {
       return query;
     }
     List<Change> changes = changes(observed);

@@ -52,12 +52,12 @@ public final class ReadinessGatePolicy implements ReconcilePolicy {
     if (node.filter(one -> majority.excludes(one.membership())).isPresent()) {
       // A pod that started while the operator was stopped is ready without the condition.
       return satisfied || (pod.ready() && pod.readiness().gateOpen())
-          ? Optional.of(setCondition(context, pod, false))
+          ? Optional.of(setCondition(context, pod, /* satisfied= */ false))
           : Optional.empty();
     }
     return node.filter(one -> !satisfied && majority.includes(one.membership()))
         .filter(one -> hasItsRecords(one.migrations()) || one.holdsMigrations())
-        .map(_ -> setCondition(context, pod, true));
+        .map(_ -> setCondition(context, pod, /* satisfied= */ true));
   }
 
   /**

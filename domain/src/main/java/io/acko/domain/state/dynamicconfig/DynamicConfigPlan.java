@@ -164,7 +164,9 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
             pod ->
                 !limits.isEmpty()
                     && !List.of(before, desired.hash(observed.names())).contains(pod.runningHash()))
-        .map(pod -> new Target(pod, limits, false, desired.hash(observed.names())))
+        .map(
+            pod ->
+                new Target(pod, limits, /* avoidsRestart= */ false, desired.hash(observed.names())))
         .toList();
   }
 

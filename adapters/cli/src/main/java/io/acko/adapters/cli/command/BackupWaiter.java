@@ -24,7 +24,7 @@ final class BackupWaiter {
     this.key = key;
     // Print plain lines, even on a terminal. A redrawn line would cut off the cause of a failed
     // attempt, and then erase it.
-    this.printer = new ProgressPrinter(out, false);
+    this.printer = new ProgressPrinter(out, /* terminal= */ false);
   }
 
   /** Waits until the phase is {@code Completed} or {@code Failed}. */

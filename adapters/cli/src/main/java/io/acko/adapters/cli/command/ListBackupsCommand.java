@@ -136,7 +136,8 @@ final class ListBackupsCommand extends StoreCommand {
       JobResult result =
           run(
               services.jobs(),
-              new BackupJob(key, jobName, owner, destination, job, image(), false, task));
+              new BackupJob(
+                  key, jobName, owner, destination, job, image(), /* openShift= */ false, task));
       if (!(result instanceof JobResult.Described page)) {
         return fail(
             result instanceof JobResult.Failed(var why) ? why.message() : result.toString());
@@ -181,7 +182,8 @@ final class ListBackupsCommand extends StoreCommand {
 
   private JobResult run(JobRepository jobs, BackupJob job) {
     String namespace = job.cluster().namespace();
-    ProgressPrinter progress = new ProgressPrinter(spec.commandLine().getErr(), false);
+    ProgressPrinter progress =
+        new ProgressPrinter(spec.commandLine().getErr(), /* terminal= */ false);
     Instant start = env.time().now();
     Optional<String> error = error(jobs.create(JobManifest.of(job).overlaidBy(CLEANUP)));
     while (error.isEmpty()) {

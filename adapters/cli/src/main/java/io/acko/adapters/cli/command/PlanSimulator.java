@@ -16,7 +16,7 @@ public interface PlanSimulator {
   /**
    * Creates a cluster and runs the operator until the cluster is ready or makes no more progress.
    *
-   * @param templates the template specs by name
+   * @param templates the specs of the templates that exist when the simulation starts, by name
    * @param current the spec before the change; empty if the cluster does not exist yet
    */
   SimulatedCluster start(
@@ -27,8 +27,12 @@ public interface PlanSimulator {
     /** Returns why no change can be tried, such as a current spec that never becomes ready. */
     Optional<String> problem();
 
-    /** Previews the next reconcile for a spec and changes nothing. */
-    Reading<ChangePreview> plan(ClusterSpec desired, TemplateChange templates);
+    /**
+     * Previews the next reconcile for a spec and changes nothing.
+     *
+     * @param templateChange the templates that the user applies together with the spec
+     */
+    Reading<ChangePreview> plan(ClusterSpec desired, TemplateChange templateChange);
 
     /**
      * Applies a spec and runs the operator until it finishes or makes no more progress.

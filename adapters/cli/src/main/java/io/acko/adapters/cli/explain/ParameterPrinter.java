@@ -120,7 +120,7 @@ final class ParameterPrinter {
   }
 
   static String change(ConfigParameter parameter) {
-    return switch (ChangeImpact.of(parameter, true)) {
+    return switch (ChangeImpact.of(parameter, /* backed= */ true)) {
       case NONE -> "no effect on a running server";
       case DYNAMIC -> live(parameter);
       case RESTART -> "static: requires a rolling restart";

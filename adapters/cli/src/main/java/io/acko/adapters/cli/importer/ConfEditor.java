@@ -53,12 +53,14 @@ final class ConfEditor {
   void note(ConfEntry entry, String decision) {
     notes.add(
         new ConfImport.Note(
-            entry.line(), Placeholders.unmask(entry.text() + ": " + decision), false));
+            entry.line(),
+            Placeholders.unmask(entry.text() + ": " + decision),
+            /* isError= */ false));
   }
 
   /** Records a decision about the whole cluster. */
   void note(String decision) {
-    notes.add(new ConfImport.Note(0, decision, false));
+    notes.add(new ConfImport.Note(0, decision, /* isError= */ false));
   }
 
   /** Records the first error of a line. Further errors there are usually its consequences. */
@@ -66,13 +68,15 @@ final class ConfEditor {
     if (!hasRejected(entry.line())) {
       notes.add(
           new ConfImport.Note(
-              entry.line(), Placeholders.unmask(entry.text() + ": " + problem), true));
+              entry.line(),
+              Placeholders.unmask(entry.text() + ": " + problem),
+              /* isError= */ true));
     }
   }
 
   /** Records an error of the whole file. */
   void reject(String problem) {
-    notes.add(new ConfImport.Note(0, problem, true));
+    notes.add(new ConfImport.Note(0, problem, /* isError= */ true));
   }
 
   boolean hasRejected(int line) {

@@ -30,7 +30,7 @@ record ConfEntry(int line, String name, String value, boolean isSection, List<Co
         IntStream.rangeClosed(1, lines.length)
             .filter(number -> !lines[number - 1].split("#", -1)[0].strip().matches("}?"))
             .iterator();
-    return new ConfEntry(1, "", "", true, numbered(file.items(), starts));
+    return new ConfEntry(1, "", "", /* isSection= */ true, numbered(file.items(), starts));
   }
 
   private static List<ConfEntry> numbered(List<ConfItem> items, Iterator<Integer> lines) {
@@ -43,7 +43,12 @@ record ConfEntry(int line, String name, String value, boolean isSection, List<Co
                 new ConfEntry(
                     line, name, String.join(" ", values), name.equals(ENGINE), new ArrayList<>());
             case ConfBlock(var name, var label, var inner) ->
-                new ConfEntry(line, name, String.join(" ", label), true, numbered(inner, lines));
+                new ConfEntry(
+                    line,
+                    name,
+                    String.join(" ", label),
+                    /* isSection= */ true,
+                    numbered(inner, lines));
           });
     }
     return entries;
@@ -122,7 +127,7 @@ record ConfEntry(int line, String name, String value, boolean isSection, List<Co
 
   /** Returns a new setting with the line number of this entry. */
   ConfEntry as(String otherName, Object otherValue) {
-    return new ConfEntry(line, otherName, otherValue.toString(), false, List.of());
+    return new ConfEntry(line, otherName, otherValue.toString(), /* isSection= */ false, List.of());
   }
 
   String text() {

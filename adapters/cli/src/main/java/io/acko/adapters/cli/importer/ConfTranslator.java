@@ -165,7 +165,7 @@ final class ConfTranslator {
             old.line(),
             ConfEntry.ENGINE,
             inMemory.isPresent() ? "memory" : old.value(),
-            true,
+            /* isSection= */ true,
             new ArrayList<>(old.children()));
     namespace.children().remove(old);
     namespace.children().add(engine);

@@ -188,7 +188,7 @@ public final class BoundedJson {
     @Serial private static final long serialVersionUID = 1L;
 
     TooLarge() {
-      super(null, null, false, /* writableStackTrace= */ false);
+      super(null, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
     }
   }
 }

@@ -20,7 +20,7 @@ public final class ConcurrencyLimiter {
   private final boolean leaderOnly;
 
   public ConcurrencyLimiter(int inFlight, LeaderStatus leadership) {
-    this(new Semaphore(inFlight, true), leadership, false);
+    this(new Semaphore(inFlight, true), leadership, /* leaderOnly= */ false);
   }
 
   private ConcurrencyLimiter(Semaphore permits, LeaderStatus leadership, boolean leaderOnly) {
@@ -36,7 +36,7 @@ public final class ConcurrencyLimiter {
 
   /** Returns a limiter with the same permits that sends only while this replica is the leader. */
   public ConcurrencyLimiter forLeader() {
-    return new ConcurrencyLimiter(permits, leadership, true);
+    return new ConcurrencyLimiter(permits, leadership, /* leaderOnly= */ true);
   }
 
   boolean hasWaitingRequests() {

@@ -23,7 +23,8 @@ record RequestKind(String verb, String resource) {
         Arrays.stream(uri.getPath().split("/", -1)).filter(part -> !part.isEmpty()).toList();
     List<String> rest = inNamespace(belowVersion(path));
     if (rest.isEmpty()) {
-      return new RequestKind(verb(method, uri, true), path.isEmpty() ? "/" : path.getFirst());
+      return new RequestKind(
+          verb(method, uri, /* named= */ true), path.isEmpty() ? "/" : path.getFirst());
     }
     // The remaining segments are resource, object name and subresource: pods/demo-0-0/status.
     boolean named = rest.size() > 1;

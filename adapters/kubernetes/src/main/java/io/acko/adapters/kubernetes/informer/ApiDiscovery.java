@@ -49,15 +49,15 @@ final class ApiDiscovery {
   boolean discover(ObjectKind kind) {
     try {
       factory.listOne(kind);
-      return update(kind, true, "served");
+      return update(kind, /* served= */ true, "served");
     } catch (KubernetesClientException e) {
       if (e.getCode() == NOT_FOUND) {
-        return update(kind, false, "ignored, because their CRD is not installed");
+        return update(kind, /* served= */ false, "ignored, because their CRD is not installed");
       }
       if (e.getCode() == FORBIDDEN) {
         return update(
             kind,
-            false,
+            /* served= */ false,
             "ignored, because the operator may not list them; apply the roles that acko rbac prints");
       }
       LOG.debug("Cannot determine whether {} are served", kind.plural(), e);

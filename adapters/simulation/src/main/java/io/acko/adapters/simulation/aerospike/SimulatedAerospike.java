@@ -327,14 +327,14 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     store
         .get(pod)
         .map(found -> running.get(found.uid().text()))
-        .ifPresent(found -> mesh.stop(found.server(), false, now()));
+        .ifPresent(found -> mesh.stop(found.server(), /* cleanly= */ false, now()));
   }
 
   /** Keeps a pod's server running for this long, even if the pod is deleted. */
   public void outlive(StoredObject pod, Duration time) {
     Running left = running.remove(pod.uid().text());
     if (left != null) {
-      engine.after(time, () -> mesh.stop(left.server(), true, now()));
+      engine.after(time, () -> mesh.stop(left.server(), /* cleanly= */ true, now()));
     }
   }
 

@@ -697,7 +697,8 @@ public class SimulatedCluster {
       case 403 -> ApiFault.forbidden();
       case 409 -> ApiFault.conflict();
       case 422 ->
-          new ApiFault(WriteResponse.Rejected.invalid("spec", "Forbidden: injected"), false);
+          new ApiFault(
+              WriteResponse.Rejected.invalid("spec", "Forbidden: injected"), /* applied= */ false);
       case 429 -> ApiFault.throttled(Duration.ofSeconds(2));
       case 500 -> ApiFault.serverError();
       case 503 -> ApiFault.unavailable();

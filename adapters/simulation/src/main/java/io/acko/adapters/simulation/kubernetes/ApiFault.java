@@ -13,27 +13,31 @@ import java.util.Optional;
 public record ApiFault(WriteResponse response, boolean applied) {
 
   public static ApiFault serverError() {
-    return new ApiFault(WriteResponse.Rejected.because(500, "InternalError", "injected"), false);
+    return new ApiFault(
+        WriteResponse.Rejected.because(500, "InternalError", "injected"), /* applied= */ false);
   }
 
   public static ApiFault unavailable() {
     return new ApiFault(
-        WriteResponse.Rejected.because(503, "ServiceUnavailable", "injected"), false);
+        WriteResponse.Rejected.because(503, "ServiceUnavailable", "injected"),
+        /* applied= */ false);
   }
 
   public static ApiFault throttled(Duration retryAfter) {
     return new ApiFault(
         new WriteResponse.Rejected(
             429, "TooManyRequests", List.of(), "429 injected", Optional.of(retryAfter)),
-        false);
+        /* applied= */ false);
   }
 
   public static ApiFault gatewayTimeout() {
-    return new ApiFault(WriteResponse.Rejected.because(504, "Timeout", "injected"), false);
+    return new ApiFault(
+        WriteResponse.Rejected.because(504, "Timeout", "injected"), /* applied= */ false);
   }
 
   public static ApiFault reset() {
-    return new ApiFault(new WriteResponse.NoResponse("connection reset by peer"), false);
+    return new ApiFault(
+        new WriteResponse.NoResponse("connection reset by peer"), /* applied= */ false);
   }
 
   /** Missing RBAC permissions. */
@@ -41,7 +45,7 @@ public record ApiFault(WriteResponse response, boolean applied) {
     return new ApiFault(
         WriteResponse.Rejected.because(
             403, "Forbidden", "User \"operator\" cannot write this resource: injected"),
-        false);
+        /* applied= */ false);
   }
 
   /** The CRD is not served, for example while it is being replaced. */
@@ -49,24 +53,26 @@ public record ApiFault(WriteResponse response, boolean applied) {
     return new ApiFault(
         WriteResponse.Rejected.because(
             404, "NotFound", "the server could not find the requested resource"),
-        false);
+        /* applied= */ false);
   }
 
   public static ApiFault webhookDown() {
     return new ApiFault(
-        WriteResponse.Rejected.because(500, "InternalError", "failed calling webhook"), false);
+        WriteResponse.Rejected.because(500, "InternalError", "failed calling webhook"),
+        /* applied= */ false);
   }
 
   public static ApiFault timeout() {
-    return new ApiFault(new WriteResponse.NoResponse("request timed out"), false);
+    return new ApiFault(new WriteResponse.NoResponse("request timed out"), /* applied= */ false);
   }
 
   public static ApiFault conflict() {
-    return new ApiFault(WriteResponse.Rejected.because(409, "Conflict", "injected"), false);
+    return new ApiFault(
+        WriteResponse.Rejected.because(409, "Conflict", "injected"), /* applied= */ false);
   }
 
   /** Returns the same error for a write that does take effect. */
   public ApiFault butApplied() {
-    return new ApiFault(response, true);
+    return new ApiFault(response, /* applied= */ true);
   }
 }

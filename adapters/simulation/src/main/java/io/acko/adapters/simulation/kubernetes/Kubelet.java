@@ -116,7 +116,8 @@ final class Kubelet implements StoreChange.Listener {
 
   /** Updates pod readiness after a readiness gate change. */
   private void updateReadiness(StoredObject pod) {
-    PodState updated = pod.pod().probed(pod.pod().containersReady(), true, engine.now());
+    PodState updated =
+        pod.pod().probed(pod.pod().containersReady(), /* gated= */ true, engine.now());
     if (updated.ready() != pod.pod().ready() && !hasFailingContainer(pod)) {
       update(pod, _ -> updated);
     }
@@ -252,11 +253,13 @@ final class Kubelet implements StoreChange.Listener {
         .ifPresent(
             pod -> {
               if (isGateClosed(pod)) {
-                update(pod, state -> state.probed(false, isGated(pod), engine.now()));
+                update(
+                    pod, state -> state.probed(/* succeeds= */ false, isGated(pod), engine.now()));
               } else if (!joinCheck.test(pod)) {
                 engine.after(JOIN_PROBE_PERIOD, () -> probe(pod, ip));
               } else if (behavior.passesProbes(pod)) {
-                update(pod, state -> state.probed(true, isGated(pod), engine.now()));
+                update(
+                    pod, state -> state.probed(/* succeeds= */ true, isGated(pod), engine.now()));
               } else {
                 engine.after(PROBE_PERIOD, () -> probe(pod, ip));
               }
@@ -375,7 +378,7 @@ final class Kubelet implements StoreChange.Listener {
       if (files.migrationHold(pod, engine.now()).filter(Duration::isZero).isEmpty()) {
         least = Collections.min(List.of(most, least.plus(MigrationAgent.HOOK_TIMEOUT)));
       }
-      update(pod, state -> state.probed(false, isGated(pod), engine.now()));
+      update(pod, state -> state.probed(/* succeeds= */ false, isGated(pod), engine.now()));
       engine.after(
           random.between(least, most),
           () -> store.finish(StoreWriter.KUBELET, pod.key(), pod.uid()));

@@ -101,7 +101,7 @@ public final class ObjectStore {
     if (expected.uid().isEmpty() && get(key).isPresent()) {
       return create(by, key, body);
     }
-    return apply(by, new ApplyRequest(by.toString(), true, body), key, expected);
+    return apply(by, new ApplyRequest(by.toString(), /* force= */ true, body), key, expected);
   }
 
   public WriteResponse apply(
@@ -203,7 +203,7 @@ public final class ObjectStore {
   public WriteResponse setInitialStatus(StoredObject fresh, ObjectStatus status) {
     StoredObject created = fresh.withStatus(status, fresh.version());
     ofKind(created.key().kind()).put(created.key(), created);
-    return new Accepted(created, true);
+    return new Accepted(created, /* changed= */ true);
   }
 
   /** Updates the status subresource. */
@@ -215,7 +215,7 @@ public final class ObjectStore {
     }
     StoredObject live = get(key).orElseThrow();
     if (live.status().equals(status)) {
-      return new Accepted(live, false);
+      return new Accepted(live, /* changed= */ false);
     }
     return accept(StoreChange.Kind.MODIFIED, by, live, live.withStatus(status, ++version));
   }
@@ -234,7 +234,7 @@ public final class ObjectStore {
       return remove(by, live);
     }
     return live.terminating()
-        ? new Accepted(live, false)
+        ? new Accepted(live, /* changed= */ false)
         : accept(StoreChange.Kind.MODIFIED, by, live, live.deleted(engine.now(), ++version));
   }
 
@@ -294,7 +294,7 @@ public final class ObjectStore {
   private WriteResponse replace(
       StoreWriter by, StoredObject live, StoredObject base, JsonObject next) {
     if (next.equals(live.written()) && base.owners().isSameAs(live.owners())) {
-      return new Accepted(live, false);
+      return new Accepted(live, /* changed= */ false);
     }
     StoredObject after = base.rewritten(next, ++version);
     return after.terminating() && after.finalizers().isEmpty()
@@ -309,7 +309,7 @@ public final class ObjectStore {
   private Accepted accept(
       StoreChange.Kind kind, StoreWriter by, StoredObject before, StoredObject after) {
     if (inDryRun) {
-      return new Accepted(after, true);
+      return new Accepted(after, /* changed= */ true);
     }
     if (kind == StoreChange.Kind.DELETED) {
       ofKind(after.key().kind()).remove(after.key());
@@ -318,7 +318,7 @@ public final class ObjectStore {
     }
     engine.addTrace(by.toString(), kind.name(), after.key() + "@" + after.version());
     notifier.publish(new StoreChange(kind, by, before, after));
-    return new Accepted(after, true);
+    return new Accepted(after, /* changed= */ true);
   }
 
   private Map<ObjectKey, StoredObject> ofKind(String kind) {

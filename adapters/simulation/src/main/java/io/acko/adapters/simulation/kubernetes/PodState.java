@@ -45,11 +45,27 @@ public record PodState(
 
   /** A newly created pod. */
   public static final PodState PENDING =
-      new PodState("", "", false, false, false, false, Optional.empty(), "");
+      new PodState(
+          "",
+          "",
+          /* running= */ false,
+          /* containersReady= */ false,
+          /* gateOpen= */ false,
+          /* ready= */ false,
+          Optional.empty(),
+          "");
 
   /** A pod for which no Kubernetes node has room. */
   public static final PodState UNSCHEDULABLE =
-      new PodState("", "", false, false, false, false, Optional.empty(), "Unschedulable");
+      new PodState(
+          "",
+          "",
+          /* running= */ false,
+          /* containersReady= */ false,
+          /* gateOpen= */ false,
+          /* ready= */ false,
+          Optional.empty(),
+          "Unschedulable");
 
   public PodState(
       String node,
@@ -70,11 +86,11 @@ public record PodState(
         notReadySince,
         waitingReason,
         Optional.empty(),
-        false,
-        false,
+        /* nodeUnreachable= */ false,
+        /* volumesInitialized= */ false,
         JsonObject.EMPTY,
         Optional.empty(),
-        false);
+        /* evicted= */ false);
   }
 
   PodState boundTo(String chosen) {

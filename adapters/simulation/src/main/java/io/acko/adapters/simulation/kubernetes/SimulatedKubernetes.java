@@ -39,7 +39,7 @@ public final class SimulatedKubernetes {
   private final PvcController claims;
 
   public SimulatedKubernetes(SimulationEngine engine) {
-    this(engine, true);
+    this(engine, /* controlled= */ true);
   }
 
   private SimulatedKubernetes(SimulationEngine engine, boolean controlled) {
@@ -56,12 +56,12 @@ public final class SimulatedKubernetes {
 
   /** Creates only an API server. */
   public static SimulatedKubernetes withoutControllers(SimulationEngine engine) {
-    return new SimulatedKubernetes(engine, false);
+    return new SimulatedKubernetes(engine, /* controlled= */ false);
   }
 
   /** Creates an API server with controllers, but without scheduler and kubelet. */
   public static SimulatedKubernetes withoutNodes(SimulationEngine engine) {
-    SimulatedKubernetes kubernetes = new SimulatedKubernetes(engine, false);
+    SimulatedKubernetes kubernetes = new SimulatedKubernetes(engine, /* controlled= */ false);
     kubernetes.store.listen(new GarbageCollector(engine, kubernetes.store));
     kubernetes.store.listen(new StatefulSetController(engine, kubernetes.store));
     kubernetes.store.listen(kubernetes.claims);

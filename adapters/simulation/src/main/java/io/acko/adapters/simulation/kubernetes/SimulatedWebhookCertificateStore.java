@@ -23,12 +23,12 @@ public final class SimulatedWebhookCertificateStore implements WebhookCertificat
 
   /** Adds a webhook configuration with empty CA bundles. */
   public synchronized void install(String name, int webhooks) {
-    put(name, false, Collections.nCopies(webhooks, ""));
+    put(name, /* injected= */ false, Collections.nCopies(webhooks, ""));
   }
 
   /** Marks a configuration's CA bundle as externally injected. */
   public synchronized void inject(String name, String bundle) {
-    put(name, true, List.of(bundle));
+    put(name, /* injected= */ true, List.of(bundle));
   }
 
   /** Deletes the stored certificates. */

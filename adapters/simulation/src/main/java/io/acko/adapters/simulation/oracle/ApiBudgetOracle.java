@@ -92,7 +92,9 @@ public final class ApiBudgetOracle implements Oracle {
   private int lastDisturbances;
 
   /** A former leader does not know the Retry-After that its successor received. */
-  private final DelayedWriteDetector late;
+
+  /** Active while the current write is a delayed write from a former leader. */
+  private final DelayedWriteDetector delayedWrite;
 
   private final ReconcileObservations views;
 
@@ -102,14 +104,14 @@ public final class ApiBudgetOracle implements Oracle {
       SimulationEngine engine,
       OperatorClock clock,
       SimulatedKubernetes kubernetes,
-      DelayedWriteDetector late,
+      DelayedWriteDetector delayedWrite,
       ReconcileObservations views,
       OracleViolations violations) {
     this.engine = engine;
     this.clock = clock;
     this.store = kubernetes.store();
     this.watches = kubernetes.watches();
-    this.late = late;
+    this.delayedWrite = delayedWrite;
     this.views = views;
     this.violations = violations;
   }
@@ -176,7 +178,7 @@ public final class ApiBudgetOracle implements Oracle {
   @Override
   public void onResponse(Verb verb, ObjectKey key, WriteResponse response) {
     boolean reportsState = verb == Verb.STATUS || key.kind().equals(Kinds.EVENT);
-    if (!reportsState && !late.isActive()) {
+    if (!reportsState && !delayedWrite.isActive()) {
       sent.add(new Sent(verb, key, response, engine.now(), clock.changeCount()));
     }
     int allowed = MAX_WRITES * mostPods * (1 + triggers.size());

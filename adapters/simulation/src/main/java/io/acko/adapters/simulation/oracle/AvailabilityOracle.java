@@ -46,7 +46,9 @@ public final class AvailabilityOracle implements Oracle {
   /** The true state of the Aerospike nodes at the last info query of the current reconcile. */
   private final Map<ClusterKey, Map<String, Node>> asked = new TreeMap<>();
 
-  private final DelayedWriteDetector late;
+  /** Active while the current write is a delayed write from a former leader. */
+  private final DelayedWriteDetector delayedWrite;
+
   private final ExemptionOracle exemptions;
   private final HibernationTracker hibernation = new HibernationTracker();
   private Optional<ObservedCluster> observed = Optional.empty();
@@ -54,13 +56,13 @@ public final class AvailabilityOracle implements Oracle {
   public AvailabilityOracle(
       ObjectStore store,
       SimulatedAerospike aerospike,
-      DelayedWriteDetector late,
+      DelayedWriteDetector delayedWrite,
       ExemptionOracle exemptions,
       OracleViolations violations) {
     this.exemptions = exemptions;
     this.store = store;
     this.aerospike = aerospike;
-    this.late = late;
+    this.delayedWrite = delayedWrite;
     this.violations = violations;
   }
 
@@ -127,7 +129,7 @@ public final class AvailabilityOracle implements Oracle {
   }
 
   private void disrupted(StoredObject pod, Set<String> refused) {
-    if (asked.isEmpty() || (late.isActive() && restartsInBatches())) {
+    if (asked.isEmpty() || (delayedWrite.isActive() && restartsInBatches())) {
       return;
     }
     String name = pod.key().toString();

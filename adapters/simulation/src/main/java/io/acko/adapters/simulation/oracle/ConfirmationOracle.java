@@ -58,7 +58,9 @@ public final class ConfirmationOracle implements Oracle {
   private record Agreement(String key, Instant since, int clockChanges) {}
 
   /** Delayed writes are based on a former leader's observations; other oracles check them. */
-  private final DelayedWriteDetector late;
+
+  /** Active while the current write is a delayed write from a former leader. */
+  private final DelayedWriteDetector delayedWrite;
 
   /** The number of clock changes at the last observation. */
   private int clockChangesAtObservation;
@@ -67,12 +69,12 @@ public final class ConfirmationOracle implements Oracle {
       SimulationEngine engine,
       ObjectStore store,
       OperatorClock clock,
-      DelayedWriteDetector late,
+      DelayedWriteDetector delayedWrite,
       OracleViolations violations) {
     this.engine = engine;
     this.store = store;
     this.clock = clock;
-    this.late = late;
+    this.delayedWrite = delayedWrite;
     this.violations = violations;
     this.observedAt = engine.now();
   }
@@ -133,7 +135,7 @@ public final class ConfirmationOracle implements Oracle {
       settings = clockChangesAtObservation;
     }
     // A delayed write is based on an observation that is at least one lease duration old.
-    Instant since = late.isActive() ? engine.now().minus(MIN_INTERVAL) : observedAt;
+    Instant since = delayedWrite.isActive() ? engine.now().minus(MIN_INTERVAL) : observedAt;
     now.forEach(uid -> recorded.putIfAbsent(uid, since));
   }
 
@@ -150,7 +152,7 @@ public final class ConfirmationOracle implements Oracle {
 
   private void disrupted(StoredObject pod) {
     Instant since = recorded.getOrDefault(pod.uid().text(), observedAt);
-    if (!late.isActive()
+    if (!delayedWrite.isActive()
         && observedAt.isBefore(since.plus(MIN_INTERVAL))
         && clock.changeCount() == settings
         && !(recorded.containsKey(pod.uid().text()) && hasKeyLasted())) {

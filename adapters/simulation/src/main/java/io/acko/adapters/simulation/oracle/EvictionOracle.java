@@ -26,7 +26,8 @@ public final class EvictionOracle implements Oracle {
         || change.before().terminating()) {
       return;
     }
-    List<String> lost = replicas.lastReplicasOn(change.before(), StoreWriter.DRAIN, true);
+    List<String> lost =
+        replicas.lastReplicasOn(change.before(), StoreWriter.DRAIN, /* returns= */ true);
     if (!lost.isEmpty()) {
       violations.report(
           this,

@@ -58,9 +58,9 @@ final class Incident {
   /** Returns why the loss is not the operator's fault; empty if the operator is at fault. */
   Optional<Exemption> explain(AuditResult.Lost lost) {
     boolean reverted = lost.found().isPresent();
-    return when(Fact.DELETED_BY_USER, true, Exemption.DELETED_BY_USER)
-        .or(() -> when(Fact.USER_CONSENT, true, Exemption.USER_CONSENT))
-        .or(() -> when(Fact.ONLY_NODE_EVICTED, true, Exemption.ONLY_NODE_EVICTED))
+    return when(Fact.DELETED_BY_USER, /* condition= */ true, Exemption.DELETED_BY_USER)
+        .or(() -> when(Fact.USER_CONSENT, /* condition= */ true, Exemption.USER_CONSENT))
+        .or(() -> when(Fact.ONLY_NODE_EVICTED, /* condition= */ true, Exemption.ONLY_NODE_EVICTED))
         .or(() -> when(Fact.CLOCK_SKEW, reverted, Exemption.CLOCK_SKEW))
         .or(
             () ->

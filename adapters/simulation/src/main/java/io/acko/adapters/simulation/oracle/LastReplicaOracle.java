@@ -60,7 +60,7 @@ public final class LastReplicaOracle implements Oracle {
     }
     if (change.isOfDatabasePod()) {
       if (change.isRemoved() && !change.before().terminating()) {
-        disrupted(change.before(), true);
+        disrupted(change.before(), /* returns= */ true);
       }
     } else if (change.isOf(Kinds.STATEFUL_SET)) {
       int before = change.before().replicas();
@@ -68,7 +68,7 @@ public final class LastReplicaOracle implements Oracle {
       if (after < before) {
         store
             .get(change.key().sibling(Kinds.POD, change.key().name() + "-" + (before - 1)))
-            .ifPresent(pod -> disrupted(pod, false));
+            .ifPresent(pod -> disrupted(pod, /* returns= */ false));
       }
     }
   }

@@ -21,7 +21,10 @@ import java.util.List;
  */
 public final class SuccessorOracle implements Oracle {
   private final SimulatedKubernetes kubernetes;
-  private final DelayedWriteDetector late;
+
+  /** Active while the current write is a delayed write from a former leader. */
+  private final DelayedWriteDetector delayedWrite;
+
   private final OracleViolations violations;
 
   /**
@@ -31,9 +34,11 @@ public final class SuccessorOracle implements Oracle {
   private final List<ObjectKey> obstructed = new ArrayList<>();
 
   public SuccessorOracle(
-      SimulatedKubernetes kubernetes, DelayedWriteDetector late, OracleViolations violations) {
+      SimulatedKubernetes kubernetes,
+      DelayedWriteDetector delayedWrite,
+      OracleViolations violations) {
     this.kubernetes = kubernetes;
-    this.late = late;
+    this.delayedWrite = delayedWrite;
     this.violations = violations;
   }
 
@@ -61,7 +66,7 @@ public final class SuccessorOracle implements Oracle {
             && change.isRemoved()
             && change.before().pod().ready()
             && !change.before().terminating();
-    if (stopsServingPod && !late.isActive()) {
+    if (stopsServingPod && !delayedWrite.isActive()) {
       kubernetes
           .obstacleToSuccessor(change.key())
           .ifPresent(why -> violations.report(this, change.key() + " was stopped, but " + why));

@@ -66,7 +66,8 @@ public final class TransientFailureOracle implements Oracle {
   /** The clusters whose current reconcile had a failure that the breaker may count. */
   private final Set<ClusterKey> failing = new TreeSet<>();
 
-  private final DelayedWriteDetector late;
+  /** Active while the current write is a delayed write from a former leader. */
+  private final DelayedWriteDetector delayedWrite;
 
   /** The objects whose failed write the breaker counted last. */
   private final Map<ClusterKey, List<ObjectRef>> countedWrites = new TreeMap<>();
@@ -86,11 +87,11 @@ public final class TransientFailureOracle implements Oracle {
 
   public TransientFailureOracle(
       OperatorClock clock,
-      DelayedWriteDetector late,
+      DelayedWriteDetector delayedWrite,
       ReconcileObservations views,
       OracleViolations violations) {
     this.clock = clock;
-    this.late = late;
+    this.delayedWrite = delayedWrite;
     this.views = views;
     this.violations = violations;
   }
@@ -221,7 +222,7 @@ public final class TransientFailureOracle implements Oracle {
   private void counted(StoreChange change, int failures, BreakerClosedState to, int limit) {
     check(to.failures() == failures + 1, "counted " + failures + ", then " + to.failures());
     ClusterKey key = new ClusterKey(change.key().namespace(), change.key().name());
-    if (to.failures() >= limit && !late.isActive()) {
+    if (to.failures() >= limit && !delayedWrite.isActive()) {
       pastThreshold.add(key);
     }
     Instant next = to.nextAttempt().orElse(Instant.MIN);
@@ -230,7 +231,8 @@ public final class TransientFailureOracle implements Oracle {
         began.getOrDefault(key, Instant.MIN).plusMillis((long) (nominal * (1 - JITTER)));
     Instant latest = clock.now().plusMillis((long) (nominal * (1 + JITTER)) + 1);
     // The times cannot be compared if a former leader sent the write, or if the clock was changed.
-    boolean otherTimes = late.isActive() || settings.getOrDefault(key, -1) != clock.changeCount();
+    boolean otherTimes =
+        delayedWrite.isActive() || settings.getOrDefault(key, -1) != clock.changeCount();
 
     check(
         otherTimes || (!next.isBefore(earliest) && !next.isAfter(latest)),
@@ -306,7 +308,8 @@ public final class TransientFailureOracle implements Oracle {
         .ifPresent(
             after ->
                 check(
-                    false, "nothing failed, but the failure count " + before + " became " + after));
+                    /* holds= */ false,
+                    "nothing failed, but the failure count " + before + " became " + after));
     if (repeated
         && decision.mode() instanceof ReconcileMode.Active
         && resource.status().breaker().state() instanceof BreakerClosedState closed
@@ -318,7 +321,8 @@ public final class TransientFailureOracle implements Oracle {
           .filter(decision.at()::isBefore)
           // A delay above the maximum backoff must have been written with a wrong clock.
           .filter(due -> !latest.isBefore(due))
-          .ifPresent(due -> check(false, "tried at " + decision.at() + " before " + due));
+          .ifPresent(
+              due -> check(/* holds= */ false, "tried at " + decision.at() + " before " + due));
     }
   }
 

@@ -47,6 +47,10 @@ import java.util.stream.Stream;
  *
  * <p>At the end, the number of backups must be within the retention limit again. If data may have
  * been lost, the simulated user first confirms that the newest backup is good.
+ *
+ * <p>The {@code FaultScheduler} records the random values that pass through it, so that a failing
+ * run can be replayed and simplified. If the replayed script lacks a choice, the {@code fallback}
+ * applies, or false for a flag.
  */
 final class BackupWorkload {
   private static final List<String> KEYS =
@@ -142,7 +146,8 @@ final class BackupWorkload {
     this.violations = violations;
     this.oracle = new BackupOracle(store, engine::now, ORIGINAL, violations);
     this.retries = new BackupRetryOracle(objects, engine::now, violations);
-    this.kept = env.faultScheduler().number("schedule", "kept", 1 + random.nextInt(2), 1);
+    this.kept =
+        env.faultScheduler().number("schedule", "kept", 1 + random.nextInt(2), /* fallback= */ 1);
     this.process = startProcess();
   }
 
@@ -171,7 +176,9 @@ final class BackupWorkload {
     var _ = new SimulatedJobs(engine, objects, env.aerospike(), store, KEYS);
     objects.listen(oracle);
     objects.listen(retries);
-    env.user().spec().size(choices.number("cluster", "size", 2 + random.nextInt(3), 2));
+    env.user()
+        .spec()
+        .size(choices.number("cluster", "size", 2 + random.nextInt(3), /* fallback= */ 2));
     env.user().spec().pvcs(choices.flag("cluster", "pvcs", random.happens(0.25)));
     if (choices.flag("cluster", "bootstrap", random.happens(0.5))) {
       env.user()

@@ -28,6 +28,12 @@ final class DeletesWorkload {
 
   private final SimulationEnvironment env;
   private final SimulationEngine engine;
+
+  /**
+   * Records the random values that pass through it, so that a failing run can be replayed and
+   * simplified. It normally returns the drawn value, and in a replay the value from the script. If
+   * the script has none, the {@code fallback} applies, or false for a flag.
+   */
   private final FaultScheduler scheduler;
 
   private final RandomStream random;
@@ -120,7 +126,7 @@ final class DeletesWorkload {
     } else {
       podFaults.plan(random.nextInt(2), length);
     }
-    engine.run(scheduler.time("workload", "length", length, length));
+    engine.run(scheduler.time("workload", "length", length, /* fallback= */ length));
 
     faultsEnabled = false;
     podFaults.end();
@@ -148,7 +154,10 @@ final class DeletesWorkload {
     List<StoredObject> pods = env.user().pods();
     int index =
         scheduler.number(
-            "restarts", "pod of change " + turns, random.nextInt(Math.max(1, pods.size())), 0);
+            "restarts",
+            "pod of change " + turns,
+            random.nextInt(Math.max(1, pods.size())),
+            /* fallback= */ 0);
     return pods.stream().skip(index).limit(1).map(pod -> pod.key().name()).toArray(String[]::new);
   }
 

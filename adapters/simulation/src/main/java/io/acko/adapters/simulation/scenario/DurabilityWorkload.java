@@ -43,7 +43,14 @@ final class DurabilityWorkload {
 
   private final SimulationEnvironment env;
   private final SimulationEngine engine;
+
+  /**
+   * Records the random values that pass through it, so that a failing run can be replayed and
+   * simplified. It normally returns the drawn value, and in a replay the value from the script. If
+   * the script has none, the {@code fallback} applies, or false for a flag.
+   */
   private final FaultScheduler scheduler;
+
   private final RandomStream random;
   private boolean faultsEnabled;
 
@@ -79,7 +86,7 @@ final class DurabilityWorkload {
     errors.plan(LENGTH);
     TopologyChanges topology =
         new TopologyChanges(env).plan(LENGTH, TopologyChanges.Change.values());
-    engine.run(scheduler.time("workload", "length", LENGTH, LENGTH));
+    engine.run(scheduler.time("workload", "length", LENGTH, /* fallback= */ LENGTH));
     faultsEnabled = false;
     podFaults.end();
     specChanges.end();
@@ -101,9 +108,10 @@ final class DurabilityWorkload {
   private void drainNodes() {
     RandomStream drains = engine.seed().stream("drains");
     NodeDrains.Mode[] modes = NodeDrains.Mode.values();
-    int mode = scheduler.number("drains", "mode", drains.nextInt(modes.length), 0);
+    int mode = scheduler.number("drains", "mode", drains.nextInt(modes.length), /* fallback= */ 0);
     int pods =
-        scheduler.number("drains", "pods", drains.happens(0.5) ? 2 + drains.nextInt(2) : 0, 0);
+        scheduler.number(
+            "drains", "pods", drains.happens(0.5) ? 2 + drains.nextInt(2) : 0, /* fallback= */ 0);
     if (pods > 0) {
       new NodeDrains(env).run(modes[mode], pods, DRAIN_TIME);
     }
@@ -160,7 +168,10 @@ final class DurabilityWorkload {
     env.aerospike().mesh().setRecordBytes(1L << 20);
     engine.after(
         scheduler.time(
-            "workload", "full for", capacity.between(Duration.ofMinutes(4), LENGTH), LENGTH),
+            "workload",
+            "full for",
+            capacity.between(Duration.ofMinutes(4), LENGTH),
+            /* fallback= */ LENGTH),
         () -> {
           env.user().spec().storageEngine(JsonObject.EMPTY);
           env.user().applySpec();

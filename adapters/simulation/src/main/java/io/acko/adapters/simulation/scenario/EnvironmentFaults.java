@@ -20,6 +20,9 @@ import java.util.Locale;
 /**
  * Injects random faults into watches, the operator's process, clock and network, and Kubernetes
  * nodes. Each fault type and each occurrence has its own random stream.
+ *
+ * <p>The {@code FaultScheduler} records the random values that pass through it, so that a failing
+ * run can be replayed and simplified.
  */
 final class EnvironmentFaults {
   /** The probability that a run enables a given fault type. */
@@ -156,7 +159,7 @@ final class EnvironmentFaults {
         () -> {
           if (!over) {
             Seed own = new Seed(random.next());
-            if (exposure.fires(true, () -> true)) {
+            if (exposure.fires(/* enabled= */ true, () -> true)) {
               engine.addTrace("fault", family.name(), "");
               inject(family, own.stream("occurrence"));
             }

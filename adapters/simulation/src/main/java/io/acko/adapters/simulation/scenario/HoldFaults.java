@@ -16,6 +16,9 @@ import java.util.function.Consumer;
  * Injects faults while migrations are held (paused). First, one pod of a half-full cluster is
  * evicted or restarted. The other Aerospike nodes have no room for its records, so they hold
  * migrations while it is away.
+ *
+ * <p>The {@code FaultScheduler} records the random values that pass through it, so that a failing
+ * run can be replayed and simplified.
  */
 final class HoldFaults {
   private static final Duration DEPARTURE_TIME = Duration.ofMinutes(2);

@@ -82,7 +82,14 @@ final class MistakeWorkload {
 
   private final SimulationEnvironment env;
   private final SimulationEngine engine;
+
+  /**
+   * Records the random values that pass through it, so that a failing run can be replayed and
+   * simplified. It normally returns the drawn value, and in a replay the value from the script. If
+   * the script has none, the {@code fallback} applies, or false for a flag.
+   */
   private final FaultScheduler scheduler;
+
   private final RandomStream random;
   private final ResourceFixtures fixtures;
   private final RevertOracle oracle;
@@ -110,12 +117,17 @@ final class MistakeWorkload {
     this.removal = new StatefulSetRemoval(env, oracles.checkRepairs(env));
     this.mistake =
         MISTAKES.named(
-            scheduler.text(ACTOR, "edit", MISTAKES.draw(random).name(), "plain: spec.size = 4"));
+            scheduler.text(
+                ACTOR,
+                "edit",
+                MISTAKES.draw(random).name(),
+                /* fallback= */ "plain: spec.size = 4"));
     Moment drawn =
         removal.isPlanned()
             ? Moment.STABLE
             : Moment.values()[random.nextInt(Moment.values().length)];
-    this.moment = Moment.valueOf(scheduler.text(ACTOR, "moment", drawn.name(), "STABLE"));
+    this.moment =
+        Moment.valueOf(scheduler.text(ACTOR, "moment", drawn.name(), /* fallback= */ "STABLE"));
     this.hasWebhook = flag("webhook", removal.isPlanned() ? 0 : 0.5);
     this.intended = mistake.initialSpec().cluster();
   }
@@ -342,7 +354,7 @@ final class MistakeWorkload {
   private void pause(String name, Duration longest) {
     double share = Math.pow(random.nextDouble(), 2);
     Duration drawn = Duration.ofMillis((long) (share * longest.toMillis()));
-    engine.run(scheduler.time(ACTOR, name, drawn, longest));
+    engine.run(scheduler.time(ACTOR, name, drawn, /* fallback= */ longest));
   }
 
   private boolean flag(String name, double probability) {

@@ -9,7 +9,12 @@ import io.acko.domain.spec.ClusterSpec;
 import java.time.Duration;
 import java.util.List;
 
-/** Stops several pods of a cluster on PVCs at once, so that some records have no running copy. */
+/**
+ * Stops several pods of a cluster on PVCs at once, so that some records have no running copy.
+ *
+ * <p>The {@code FaultScheduler} records the random values that pass through it, so that a failing
+ * run can be replayed and simplified.
+ */
 final class MultiPodOutages {
   private static final double SHARE_OF_RUNS = 0.4;
 

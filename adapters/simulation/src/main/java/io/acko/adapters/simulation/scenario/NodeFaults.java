@@ -15,7 +15,12 @@ import io.acko.domain.spec.ObjectKind;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Faults of Kubernetes nodes, volumes, quotas and the Aerospike network. */
+/**
+ * Faults of Kubernetes nodes, volumes, quotas and the Aerospike network.
+ *
+ * <p>The {@code FaultScheduler} records the random values that pass through it, so that a failing
+ * run can be replayed and simplified.
+ */
 final class NodeFaults {
   private static final Duration LONGEST_LOSS = Duration.ofMinutes(5);
 

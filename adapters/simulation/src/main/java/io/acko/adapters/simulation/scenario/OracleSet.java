@@ -75,7 +75,7 @@ public final class OracleSet {
   private final List<Oracle> all = new ArrayList<>();
 
   OracleSet(SimulationEnvironment env) {
-    this(env, true);
+    this(env, /* ofCluster= */ true);
   }
 
   /**
@@ -121,31 +121,31 @@ public final class OracleSet {
   private List<Oracle> createOracles(SimulationEnvironment env) {
     SimulationEngine engine = env.engine();
     ObjectStore store = env.kubernetes().store();
-    DelayedWriteDetector late = new DelayedWriteDetector();
+    DelayedWriteDetector delayedWrite = new DelayedWriteDetector();
     ReconcileObservations views = new ReconcileObservations();
-    env.operator().addListener(late);
+    env.operator().addListener(delayedWrite);
     env.operator().addListener(views);
     return List.of(
         convergence,
         idempotence,
         ownership,
         new PermanentFailureOracle(env.operator().clock(), views, violations),
-        new TransientFailureOracle(env.operator().clock(), late, views, violations),
+        new TransientFailureOracle(env.operator().clock(), delayedWrite, views, violations),
         new BreakerExitOracle(engine, store, views, violations),
         new EventDedupOracle(engine, violations),
         new NoExceptionOracle(violations),
         new OneDisruptionOracle(store, env.aerospike(), violations),
-        new AvailabilityOracle(store, env.aerospike(), late, exemptions, violations),
+        new AvailabilityOracle(store, env.aerospike(), delayedWrite, exemptions, violations),
         new NeedlessOutageOracle(engine, env.aerospike().mesh(), holders, violations),
         writeBudget,
         new ApiBudgetOracle(
-            engine, env.operator().clock(), env.kubernetes(), late, views, violations),
-        new ConfirmationOracle(engine, store, env.operator().clock(), late, violations),
+            engine, env.operator().clock(), env.kubernetes(), delayedWrite, views, violations),
+        new ConfirmationOracle(engine, store, env.operator().clock(), delayedWrite, violations),
         new NoDisruptionOnUnknownOracle(violations),
         new StatusAccuracyOracle(store, views, violations),
         new PdbOracle(store, violations),
         new SchedulableChangeOracle(store, violations),
-        new SuccessorOracle(env.kubernetes(), late, violations),
+        new SuccessorOracle(env.kubernetes(), delayedWrite, violations),
         new ResumeOracle(store, violations),
         new StuckRepairOracle(engine, store, env.aerospike().mesh(), violations),
         new ConsentOracle(engine, store, env.aerospike(), violations),

@@ -38,7 +38,14 @@ final class PolicyWorkload {
 
   private final SimulationEnvironment env;
   private final SimulationEngine engine;
+
+  /**
+   * Records the random values that pass through it, so that a failing run can be replayed and
+   * simplified. It normally returns the drawn value, and in a replay the value from the script. If
+   * the script has none, the {@code fallback} applies, or false for a flag.
+   */
   private final FaultScheduler scheduler;
+
   private final ObjectStore store;
   private final RandomStream random;
   private final SpecBuilder spec;
@@ -133,14 +140,16 @@ final class PolicyWorkload {
   private <T> T oneOf(String name, List<T> options) {
     List<String> names = options.stream().map(String::valueOf).toList();
     String drawn = names.get(random.nextInt(names.size()));
-    String chosen = scheduler.text(ACTOR, name, drawn, names.getFirst());
+    String chosen = scheduler.text(ACTOR, name, drawn, /* fallback= */ names.getFirst());
     // When the script of a failed run is shrunk, some choices are removed. A remaining choice can
     // then name an option that is not in the list. Use the first option in that case.
     return options.get(Math.max(0, names.indexOf(chosen)));
   }
 
   private void pause(String name, Duration longest) {
-    engine.run(scheduler.time(ACTOR, name, random.between(Duration.ZERO, longest), longest));
+    engine.run(
+        scheduler.time(
+            ACTOR, name, random.between(Duration.ZERO, longest), /* fallback= */ longest));
   }
 
   private boolean flag(String name, double probability) {

@@ -16,7 +16,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
-/** Chooses random capacity limits for a cluster, and fills the cluster without reaching them. */
+/**
+ * Chooses random capacity limits for a cluster, and fills the cluster without reaching them.
+ *
+ * <p>The {@code FaultScheduler} records the random values that pass through it, so that a failing
+ * run can be replayed and simplified. If the replayed script lacks a choice, the {@code fallback}
+ * applies, or false for a flag.
+ */
 final class ProductionCluster {
   private static final long STORAGE_BYTES = 4L << 30;
   private static final int STOP_WRITES_PERCENT = 70;
@@ -84,7 +90,7 @@ final class ProductionCluster {
                 "cluster",
                 "cold start",
                 duration(env.engine().seed().stream("cold-start")),
-                Duration.ofSeconds(40));
+                /* fallback= */ Duration.ofSeconds(40));
   }
 
   /** Draws the first spec, in which no limit is reached. */
@@ -125,7 +131,10 @@ final class ProductionCluster {
     spec.migrationSpeed(
         env.faultScheduler()
             .text(
-                "cluster", "migration speed", speeds.get(choices.nextInt(speeds.size())), "Auto"));
+                "cluster",
+                "migration speed",
+                speeds.get(choices.nextInt(speeds.size())),
+                /* fallback= */ "Auto"));
     if (env.faultScheduler().flag("cluster", "own speed", choices.happens(0.15))) {
       spec.serviceParameter(MigrationRequest.THREADS, 2);
     }

@@ -49,7 +49,14 @@ final class RandomCluster {
   private static final int LOW_LIMIT_PERCENT = 21;
 
   private final SimulationEnvironment env;
+
+  /**
+   * Records the random values that pass through it, so that a failing run can be replayed and
+   * simplified. It normally returns the drawn value, and in a replay the value from the script. If
+   * the script has none, the {@code fallback} applies, or false for a flag.
+   */
   private final FaultScheduler scheduler;
+
   private final RandomStream random;
   private final SpecBuilder spec;
   private boolean hasLowLimit;
@@ -81,12 +88,16 @@ final class RandomCluster {
 
   /** Sets the user's spec. */
   RandomCluster choose() {
-    spec.size(scheduler.number("cluster", "size", size(random), 3))
+    spec.size(scheduler.number("cluster", "size", size(random), /* fallback= */ 3))
         .replicationFactor(
-            scheduler.number("cluster", "replication factor", replicationFactor(random), 2))
+            scheduler.number(
+                "cluster", "replication factor", replicationFactor(random), /* fallback= */ 2))
         .racks(
             scheduler.number(
-                "cluster", "racks", random.happens(0.6) ? 0 : 1 + random.nextInt(3), 0))
+                "cluster",
+                "racks",
+                random.happens(0.6) ? 0 : 1 + random.nextInt(3),
+                /* fallback= */ 0))
         .pvcs(flag("pvcs", 0.5))
         .retainPvcs(flag("retained pvcs", 0.5))
         .refill(flag("refill", 0.3))
@@ -142,7 +153,7 @@ final class RandomCluster {
     if (evicts) {
       load.addEvictable(EVICTABLE_RECORDS);
       fillTo(
-          scheduler.number("cluster", "used percent", 6 + random.nextInt(5), 10),
+          scheduler.number("cluster", "used percent", 6 + random.nextInt(5), /* fallback= */ 10),
           load.client().acknowledged());
     }
   }

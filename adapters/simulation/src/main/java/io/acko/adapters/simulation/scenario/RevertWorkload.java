@@ -26,15 +26,22 @@ final class RevertWorkload {
 
   private final SimulationEnvironment env;
   private final SimulationEngine engine;
+
+  /**
+   * Records the random values that pass through it, so that a failing run can be replayed and
+   * simplified. It normally returns the drawn value, and in a replay the value from the script. If
+   * the script has none, the {@code fallback} applies, or false for a flag.
+   */
   private final FaultScheduler scheduler;
+
   private final RandomStream random;
   private final SpecBuilder spec;
   private int size;
   private int racks;
-  private boolean pvcs;
+  private boolean usesPvcs;
 
   /** Counts the edits, so that each edit can use a new value. */
-  private int turns;
+  private int editCount;
 
   private int awaitedReverts;
 
@@ -70,22 +77,23 @@ final class RevertWorkload {
 
   private void run(HistoryLoad load) {
     chooseSpec();
-    int room = size + scheduler.number("nodes", "spare", random.happens(0.3) ? 1 : 0, 0);
+    int nodesWithRoom =
+        size + scheduler.number("nodes", "spare", random.happens(0.3) ? 1 : 0, /* fallback= */ 0);
     List<String> nodes = env.kubernetes().nodes();
     for (int i = 0; i < nodes.size(); i++) {
       env.kubernetes()
-          .setCapacity(nodes.get(i), i < room ? NodeCapacity.ONE_POD : NodeCapacity.FULL);
+          .setCapacity(nodes.get(i), i < nodesWithRoom ? NodeCapacity.ONE_POD : NodeCapacity.FULL);
     }
     env.operator().start();
     if (scheduler.flag("cluster", "created too large", random.happens(0.15))) {
-      spec.size(room + 1);
+      spec.size(nodesWithRoom + 1);
       env.user().applySpec();
       engine.run(EDITING);
       apply(one -> one.size(size));
     } else if (scheduler.flag(
         "cluster",
         "created with an absent storage class",
-        pvcs && engine.seed().stream("storage-class").happens(0.3))) {
+        usesPvcs && engine.seed().stream("storage-class").happens(0.3))) {
       apply(one -> one.storageClass(SimulatedKubernetes.ABSENT_STORAGE_CLASS));
       engine.run(EDITING);
       apply(one -> one.storageClass(""));
@@ -108,7 +116,7 @@ final class RevertWorkload {
     new RandomCluster(env).choose();
     size = spec.size();
     racks = Math.min(spec.racks(), size - 1);
-    pvcs = spec.hasPvcs();
+    usesPvcs = spec.hasPvcs();
     spec.racks(racks).preflight(!scheduler.flag("cluster", "no preflight", random.happens(0.5)));
   }
 
@@ -120,11 +128,11 @@ final class RevertWorkload {
   private void execute(ScheduledAction scheduled) {
     scheduled.markStarted();
     engine.addTrace("edits", "edit", scheduled.name());
-    turns++;
+    editCount++;
     switch (Edit.valueOf(scheduled.name())) {
       case SCALE_UP -> scaleUp(scheduled);
       case SCALE_UP_WITH_IMAGE -> {
-        spec.image("aerospike:ce-8.1.2." + turns);
+        spec.image("aerospike:ce-8.1.2." + editCount);
         scaleUp(scheduled);
       }
       case RACK_IN_EMPTY_ZONE ->
@@ -137,15 +145,20 @@ final class RevertWorkload {
       case UNPULLABLE_IMAGE ->
           editAndRevert(
               scheduled, one -> one.registry(StoredObject.EMPTY_REGISTRY), one -> one.registry(""));
-      case HIBERNATE ->
-          editAndRevert(scheduled, one -> one.hibernated(pvcs), one -> one.hibernated(false));
-      case CHANGE_CONFIG -> apply(one -> one.protoFdMax(15_000 + turns));
+      case HIBERNATE -> {
+        // Hibernation keeps only the PVCs, so a cluster without PVCs stays running.
+        boolean canHibernate = usesPvcs;
+        editAndRevert(scheduled, one -> one.hibernated(canHibernate), one -> one.hibernated(false));
+      }
+      case CHANGE_CONFIG -> apply(one -> one.protoFdMax(15_000 + editCount));
       case RESTART_LAST_POD ->
           env.user().pods().reversed().stream()
               .findFirst()
               .ifPresent(
                   pod ->
-                      apply(one -> one.operation("PodRestart", "one-" + turns, pod.key().name())));
+                      apply(
+                          one ->
+                              one.operation("PodRestart", "one-" + editCount, pod.key().name())));
       case DELETE_POD -> loseOnePod(scheduled, _ -> {});
       case LOSE_NODE_AND_SCALE_DOWN ->
           loseOnePod(

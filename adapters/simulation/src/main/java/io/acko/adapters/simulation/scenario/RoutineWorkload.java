@@ -28,6 +28,10 @@ import java.util.stream.Stream;
  * Ordinary changes, one after the other, to a {@link ProductionCluster} in which nothing fails. If
  * a change waits for capacity, the user follows the advice in the status. Without usable advice,
  * the user reverts the change.
+ *
+ * <p>The {@code FaultScheduler} records the random values that pass through it, so that a failing
+ * run can be replayed and simplified. If the replayed script lacks a choice, the {@code fallback}
+ * applies, or false for a flag.
  */
 final class RoutineWorkload {
   private static final int CHANGES = 2;
@@ -122,11 +126,14 @@ final class RoutineWorkload {
       String drawn = changes.get(random.nextInt(changes.size())).name();
       Change change =
           Change.valueOf(
-              env.faultScheduler().text("change", "number " + number, drawn, Change.NONE.name()));
+              env.faultScheduler()
+                  .text("change", "number " + number, drawn, /* fallback= */ Change.NONE.name()));
       int percent =
-          env.faultScheduler().number("change", "percent " + number, 5 + random.nextInt(90), 50);
+          env.faultScheduler()
+              .number("change", "percent " + number, 5 + random.nextInt(90), /* fallback= */ 50);
       int preference =
-          env.faultScheduler().number("change", "advice " + number, random.nextInt(6), 0);
+          env.faultScheduler()
+              .number("change", "advice " + number, random.nextInt(6), /* fallback= */ 0);
       make(change, edit(change, percent), preference);
       env.engine().run(PAUSE);
     }

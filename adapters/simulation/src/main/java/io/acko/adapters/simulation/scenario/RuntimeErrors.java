@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  * Injects errors that validation cannot detect, such as an image that cannot be pulled. Each error
  * lasts for a random time. Some runs disable the preflight, in which the operator first tries a
  * change on a separate pod.
+ *
+ * <p>The {@code FaultScheduler} records the random values that pass through it, so that a failing
+ * run can be replayed and simplified.
  */
 final class RuntimeErrors {
   /** The fraction of runs that have such errors. */

@@ -33,7 +33,14 @@ final class StatefulSetRemoval {
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
   private final SimulationEnvironment env;
+
+  /**
+   * Records the random values that pass through it, so that a failing run can be replayed and
+   * simplified. It normally returns the drawn value, and in a replay the value from the script. If
+   * the script has none, the {@code fallback} applies, or false for a flag.
+   */
   private final FaultScheduler scheduler;
+
   private final ObjectStore store;
   private final RandomStream random;
   private final RepairOracle oracle;
@@ -65,7 +72,7 @@ final class StatefulSetRemoval {
       return;
     }
     Duration pause = random.between(Duration.ZERO, LONGEST_PAUSE);
-    env.engine().run(scheduler.time(ACTOR, "after", pause, LONGEST_PAUSE));
+    env.engine().run(scheduler.time(ACTOR, "after", pause, /* fallback= */ LONGEST_PAUSE));
     List<StoredObject> sets =
         store.list(Kinds.STATEFUL_SET).stream().filter(set -> set.replicas() > 0).toList();
     if (isHeldUp() && !sets.isEmpty()) {
@@ -116,6 +123,6 @@ final class StatefulSetRemoval {
   }
 
   private int index(String name, int count) {
-    return scheduler.number(ACTOR, name, random.nextInt(count), 0) % count;
+    return scheduler.number(ACTOR, name, random.nextInt(count), /* fallback= */ 0) % count;
   }
 }

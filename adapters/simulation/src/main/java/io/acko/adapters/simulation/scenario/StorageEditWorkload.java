@@ -31,7 +31,14 @@ final class StorageEditWorkload {
 
   private final SimulationEnvironment env;
   private final SimulationEngine engine;
+
+  /**
+   * Records the random values that pass through it, so that a failing run can be replayed and
+   * simplified. It normally returns the drawn value, and in a replay the value from the script. If
+   * the script has none, the {@code fallback} applies, or false for a flag.
+   */
   private final FaultScheduler scheduler;
+
   private final RandomStream random;
   private final SpecBuilder spec;
 
@@ -81,7 +88,7 @@ final class StorageEditWorkload {
     apply(first.make());
     double seconds = random.logUniform(5, (double) LONGEST_PAUSE.toSeconds());
     Duration pause = Duration.ofSeconds((long) seconds);
-    engine.run(scheduler.time("storage edits", "pause", pause, LONGEST_PAUSE));
+    engine.run(scheduler.time("storage edits", "pause", pause, /* fallback= */ LONGEST_PAUSE));
     boolean isHibernated = spec.hasPvcs() && flag("hibernates", 0.8) && hibernate();
     Edit second =
         isHibernated
@@ -146,7 +153,8 @@ final class StorageEditWorkload {
   }
 
   private Edit oneOf(String name, Edit... edits) {
-    return edits[scheduler.number("storage edits", name, random.nextInt(edits.length), 0)];
+    return edits[
+        scheduler.number("storage edits", name, random.nextInt(edits.length), /* fallback= */ 0)];
   }
 
   private boolean flag(String name, double probability) {

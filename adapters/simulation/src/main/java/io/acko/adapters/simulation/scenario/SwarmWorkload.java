@@ -20,7 +20,14 @@ final class SwarmWorkload {
 
   private final SimulationEnvironment env;
   private final SimulationEngine engine;
+
+  /**
+   * Records the random values that pass through it, so that a failing run can be replayed and
+   * simplified. It normally returns the drawn value, and in a replay the value from the script. If
+   * the script has none, the {@code fallback} applies, or false for a flag.
+   */
   private final FaultScheduler scheduler;
+
   private final Duration length;
   private final int maxActions;
   private boolean faultsEnabled = true;
@@ -80,7 +87,7 @@ final class SwarmWorkload {
     new ActionRunner(env).plan(random.nextInt(maxActions + 1), length.multipliedBy(4).dividedBy(5));
     RuntimeErrors errors = new RuntimeErrors(env);
     errors.plan(length);
-    engine.run(scheduler.time("workload", "length", length, length));
+    engine.run(scheduler.time("workload", "length", length, /* fallback= */ length));
     faultsEnabled = false;
     faults.stop();
     errors.end();
@@ -95,13 +102,20 @@ final class SwarmWorkload {
 
   private Duration within(RandomStream random, String actor, String what) {
     return scheduler.time(
-        actor, what, random.between(Duration.ZERO, Duration.ofSeconds(5)), Duration.ZERO);
+        actor,
+        what,
+        random.between(Duration.ZERO, Duration.ofSeconds(5)),
+        /* fallback= */ Duration.ZERO);
   }
 
   private void chooseBreaker(RandomStream random) {
     boolean own = random.happens(0.5);
-    int threshold = scheduler.number("breaker", "threshold", own ? 1 + random.nextInt(5) : 0, 0);
-    int open = scheduler.number("breaker", "open for minutes", own ? 1 + random.nextInt(4) : 0, 0);
+    int threshold =
+        scheduler.number(
+            "breaker", "threshold", own ? 1 + random.nextInt(5) : 0, /* fallback= */ 0);
+    int open =
+        scheduler.number(
+            "breaker", "open for minutes", own ? 1 + random.nextInt(4) : 0, /* fallback= */ 0);
     if (threshold > 0) {
       env.user().spec().breaker(breaker(threshold, open));
     }

@@ -119,7 +119,7 @@ final class ClusterView {
       case BreakerClosedState closed ->
           new BreakerView(
               "failing",
-              true,
+              /* closed= */ true,
               "closed",
               count(closed.failures(), "failure")
                   + " in a row"
@@ -128,11 +128,12 @@ final class ClusterView {
                       .map(at -> ", next retry " + RelativeTime.of(at, now))
                       .orElse(""));
       case BreakerHalfOpenState _ ->
-          new BreakerView("half-open", false, "half open", "trial reconcile in progress");
+          new BreakerView(
+              "half-open", /* closed= */ false, "half open", "trial reconcile in progress");
       case BreakerOpenState open ->
           new BreakerView(
               "open",
-              false,
+              /* closed= */ false,
               "open",
               "for "
                   + age(open.since())

@@ -43,11 +43,11 @@ public final class AerospikeNodeHandle implements AutoCloseable {
   /** Shuts the node down cleanly. The other nodes notice only after the heartbeat timeout. */
   @Override
   public void close() {
-    model.end(process, true);
+    model.end(process, /* cleanly= */ true);
   }
 
   /** Kills the node without flushing its write buffers. */
   public void kill() {
-    model.end(process, false);
+    model.end(process, /* cleanly= */ false);
   }
 }

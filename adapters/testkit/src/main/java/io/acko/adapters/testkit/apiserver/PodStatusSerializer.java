@@ -49,7 +49,7 @@ final class PodStatusSerializer {
   private static List<JsonValue> conditions(PodState state) {
     List<JsonValue> conditions = new ArrayList<>();
     if (state.equals(PodState.UNSCHEDULABLE)) {
-      conditions.add(condition("PodScheduled", false, Optional.empty()));
+      conditions.add(condition("PodScheduled", /* isTrue= */ false, Optional.empty()));
     }
     if (state.ready() || state.notReadySince().isPresent()) {
       conditions.add(condition(READY, state.ready(), state.notReadySince()));
@@ -61,11 +61,11 @@ final class PodStatusSerializer {
       conditions.add(condition("ContainersReady", containers, Optional.empty()));
     }
     if (state.gateOpen() || state.nodeUnreachable()) {
-      conditions.add(condition(ObjectNames.READINESS_GATE, true, Optional.empty()));
+      conditions.add(condition(ObjectNames.READINESS_GATE, /* isTrue= */ true, Optional.empty()));
     }
     if (state.evicted()) {
       conditions.add(
-          condition("DisruptionTarget", true, Optional.empty())
+          condition("DisruptionTarget", /* isTrue= */ true, Optional.empty())
               .with("reason", JsonValue.of("EvictionByEvictionAPI")));
     }
     return conditions;

@@ -61,12 +61,12 @@ public final class FleetBenchmark {
           OperationMeasurement idle = measure(operator, "idle", () -> Benchmark.rest(quiet));
           OptionalLong resident = operator.residentBytes();
           long heap = operator.heapAfterGc();
-          Duration reaction = reaction(environment, clusters, true);
+          Duration reaction = reaction(environment, clusters, /* paused= */ true);
           operator.close();
           operator = start(environment);
           OperationMeasurement restart = awaitFirstReconciles(operator, clusters);
           // Resumes the clusters that the first call of reaction() paused.
-          var _ = reaction(environment, clusters, false);
+          var _ = reaction(environment, clusters, /* paused= */ false);
           Duration notice =
               time(() -> environment.muteUntilReported(name(clusters - 1), REPORT_TIMEOUT));
           results.accept(

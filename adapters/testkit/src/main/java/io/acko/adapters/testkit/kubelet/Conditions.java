@@ -33,13 +33,17 @@ final class Conditions {
     list.put("ContainersReady", unready.isEmpty(), "ContainersNotReady", message);
     List<String> shut = list.shutGates();
     if (progress.nodeLost()) {
-      list.put("Ready", false, "NodeNotReady", "the node is unreachable");
+      list.put("Ready", /* holds= */ false, "NodeNotReady", "the node is unreachable");
     } else if (unready.isEmpty() && !shut.isEmpty()) {
-      list.put("Ready", false, "ReadinessGatesNotReady", "readiness gates not true: " + shut);
+      list.put(
+          "Ready",
+          /* holds= */ false,
+          "ReadinessGatesNotReady",
+          "readiness gates not true: " + shut);
     } else {
       list.put("Ready", unready.isEmpty(), "ContainersNotReady", message);
     }
-    list.put("PodScheduled", true, "", "");
+    list.put("PodScheduled", /* holds= */ true, "", "");
     return list.conditions;
   }
 

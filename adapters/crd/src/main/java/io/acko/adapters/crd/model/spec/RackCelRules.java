@@ -16,38 +16,24 @@ final class RackCelRules {
   static final String UNIQUE_LABELS_MESSAGE =
       "two racks have the same rackLabel: use a unique rackLabel for each rack, or " + "remove it";
 
-  private static final String FROM_1 = " >= 1 : ";
-  private static final String PERCENT_FROM_1 = ".matches('^[+]?0*([1-9][0-9]?|100)%$')";
-  private static final String DOWN = "self.scaleDownBatchSize";
+  private static final String MATCHES_1_TO_100_PERCENT = ".matches('^[+]?0*([1-9][0-9]?|100)%$')";
 
   /**
    * If the batch size is set, it must be an integer of at least 1, or a percentage from 1% to 100%.
    */
   static final String SCALE_DOWN_BATCH =
-      "!has("
-          + DOWN
-          + ") || (type("
-          + DOWN
-          + ") == int ? "
-          + DOWN
-          + FROM_1
-          + DOWN
-          + PERCENT_FROM_1
+      "!has(self.scaleDownBatchSize) || (type(self.scaleDownBatchSize) == int"
+          + " ? self.scaleDownBatchSize >= 1"
+          + " : self.scaleDownBatchSize"
+          + MATCHES_1_TO_100_PERCENT
           + ")";
-
-  private static final String ROLLING = "self.rollingUpdateBatchSize";
 
   /** The same rule as {@link #SCALE_DOWN_BATCH}, for {@code rollingUpdateBatchSize}. */
   static final String ROLLING_BATCH =
-      "!has("
-          + ROLLING
-          + ") || (type("
-          + ROLLING
-          + ") == int ? "
-          + ROLLING
-          + FROM_1
-          + ROLLING
-          + PERCENT_FROM_1
+      "!has(self.rollingUpdateBatchSize) || (type(self.rollingUpdateBatchSize) == int"
+          + " ? self.rollingUpdateBatchSize >= 1"
+          + " : self.rollingUpdateBatchSize"
+          + MATCHES_1_TO_100_PERCENT
           + ")";
 
   static final String BATCH_MESSAGE =

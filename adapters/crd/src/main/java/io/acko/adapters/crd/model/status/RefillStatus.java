@@ -54,7 +54,8 @@ record RefillStatus(
                     new Uid(previousUid),
                     Optional.of(replacementUid).filter(uid -> !uid.isEmpty()).map(Uid::new),
                     mapValues(peers, Uid::new),
-                    plan.map(RefillPlanStatus::toDomain).orElse(new RefillPlan(List.of(), false)),
+                    plan.map(RefillPlanStatus::toDomain)
+                        .orElse(new RefillPlan(List.of(), /* awaitsMigrations= */ false)),
                     startTime,
                     stage,
                     cause));

@@ -19,8 +19,8 @@ final class ConfValues {
           value.equalsIgnoreCase("true") || value.equalsIgnoreCase("false")
               ? Optional.empty()
               : Optional.of(name + " must be true or false or yes or no, not " + value);
-      case INT -> number(parameter, value, false);
-      case POWER -> number(parameter, value, true);
+      case INT -> number(parameter, value, /* mustBePowerOfTwo= */ false);
+      case POWER -> number(parameter, value, /* mustBePowerOfTwo= */ true);
       case DURATION -> duration(parameter, value);
       case HEX ->
           value.matches("[0-9a-fA-F]{1,16}") && !value.matches("0+")
@@ -38,7 +38,8 @@ final class ConfValues {
     };
   }
 
-  private static Optional<String> number(Parameter parameter, String value, boolean power) {
+  private static Optional<String> number(
+      Parameter parameter, String value, boolean mustBePowerOfTwo) {
     if (value.equals("-1") && parameter.accepts(BigInteger.ONE.negate())) {
       return Optional.empty();
     }
@@ -49,7 +50,7 @@ final class ConfValues {
               if (!parameter.accepts(number)) {
                 return Optional.of(range(parameter, number));
               }
-              return power && number.bitCount() != 1
+              return mustBePowerOfTwo && number.bitCount() != 1
                   ? Optional.of(parameter.name() + " must be an exact power of 2, not " + value)
                   : Optional.empty();
             });

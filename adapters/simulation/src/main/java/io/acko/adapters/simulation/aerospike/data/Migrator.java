@@ -11,25 +11,35 @@ import java.util.TreeSet;
  *
  * <p>Each partition migrates in two stages. First its final master, the node that is the master
  * after the rebalance, receives the records that it lacks. That node then fills the other replicas.
+ *
+ * <p>When both stages have ended, the final master notifies other nodes. Each notification is
+ * called a signal, and the notified nodes are the witnesses of the partition.
+ *
+ * <p>Migrations also update the {@link PartitionVersion} of a replica. A replica is complete if it
+ * is marked neither {@code subset} (it may lack records) nor {@code evade} (it was created empty
+ * and never filled).
  */
 public final class Migrator {
   /** Milliseconds until a sender retries when the receiver is busy. */
-  private static final long AGAIN = 1_000;
+  private static final long BUSY_RETRY_MILLIS = 1_000;
+
+  /** Milliseconds until a sender retries when the receiver has no free storage blocks. */
+  private static final long FULL_RETRY_MILLIS = 5_000;
 
   /** Milliseconds from the last migration of a partition until all nodes know that it has ended. */
-  private static final long SIGNAL = 3;
+  private static final long SIGNAL_MILLIS = 3;
 
-  private static final long MICROS = 1_000;
+  private static final long MICROS_PER_MILLI = 1_000;
 
   private final TimerQueue time;
   private final MigrationRate pace;
   private final long key;
-  private final TreeMap<NodeId, Sender> senders = new TreeMap<>();
+  private final TreeMap<NodeId, NodeMigrations> byNode = new TreeMap<>();
   private final List<PartitionTable> ownTables = new ArrayList<>();
   private boolean stopped;
 
   /** The queue of one node's outgoing migrations, and its numbers of running migrations. */
-  private static final class Sender {
+  private static final class NodeMigrations {
     private final TreeSet<Migration> ready = new TreeSet<>();
     private int sending;
     private int receiving;
@@ -52,11 +62,11 @@ public final class Migrator {
     for (PartitionTable table : tables) {
       for (Partition partition : table.partitions()) {
         if (!partition.isDone()) {
-          queue(partition);
+          planPartition(partition);
         }
       }
     }
-    List.copyOf(senders.keySet()).forEach(this::resume);
+    List.copyOf(byNode.keySet()).forEach(this::resume);
   }
 
   /** Cancels all migrations. */
@@ -66,14 +76,14 @@ public final class Migrator {
 
   /** Starts more migrations if the node has free threads. */
   public void resume(NodeId sender) {
-    Sender handler = handler(sender);
-    while (!stopped && !handler.ready.isEmpty()) {
-      Migration next = handler.ready.first();
-      if (handler.sending >= next.from().node().migrateThreads()) {
+    NodeMigrations ofSender = migrationsOf(sender);
+    while (!stopped && !ofSender.ready.isEmpty()) {
+      Migration next = ofSender.ready.first();
+      if (ofSender.sending >= next.from().node().migrateThreads()) {
         return;
       }
-      handler.ready.pollFirst();
-      handler.sending++;
+      ofSender.ready.pollFirst();
+      ofSender.sending++;
       next.from().counters().sendActive++;
       offer(next);
     }
@@ -91,31 +101,35 @@ public final class Migrator {
     return member.node().isRunning() && !ownTables.contains(member.partitionTable());
   }
 
-  private Sender handler(NodeId node) {
-    return senders.computeIfAbsent(node, _ -> new Sender());
+  private NodeMigrations migrationsOf(NodeId node) {
+    return byNode.computeIfAbsent(node, _ -> new NodeMigrations());
   }
 
-  private void queue(Partition partition) {
+  /**
+   * Counts the migrations and signals that a partition needs, and queues the lead migrations. A
+   * lead migration is one that does not have to wait for another migration.
+   */
+  private void planPartition(Partition partition) {
     NodeNamespace master = partition.finalMaster();
     for (NodeNamespace source : partition.awaited()) {
       source.counters().mustSend();
       master.counters().mustReceive();
-      lead(Migration.of(partition, source, master, true));
+      enqueue(Migration.of(partition, source, master, /* lead= */ true));
     }
     for (NodeNamespace replica : partition.filling()) {
       master.counters().mustSend();
       replica.counters().mustReceive();
       if (partition.awaited().isEmpty()) {
-        lead(Migration.of(partition, master, replica, true));
+        enqueue(Migration.of(partition, master, replica, /* lead= */ true));
       }
     }
     master.counters().signals += partition.witnesses();
   }
 
   /** Adds a migration that is ready to start to the queue of its sender. */
-  private void lead(Migration migration) {
+  private void enqueue(Migration migration) {
     migration.from().counters().sendLead++;
-    handler(migration.from().node().id()).ready.add(migration);
+    migrationsOf(migration.from().node().id()).ready.add(migration);
   }
 
   /**
@@ -126,16 +140,16 @@ public final class Migrator {
     if (stopped || !takesPart(migration.from()) || !takesPart(migration.to())) {
       return;
     }
-    Sender receiver = handler(migration.to().node().id());
+    NodeMigrations receiver = migrationsOf(migration.to().node().id());
     // A node without free blocks acknowledges no new record, so the sender retransmits it.
     if (migration.to().node().isOutOfBlocks(migration.to().namespace())
         && migration.partition().copyOf(migration.from()).size()
             > migration.partition().copyOf(migration.to()).size()) {
-      time.at(time.now() + 5_000, () -> offer(migration));
+      time.at(time.now() + FULL_RETRY_MILLIS, () -> offer(migration));
       return;
     }
     if (receiver.receiving >= migration.to().node().migrateMaxIncoming()) {
-      time.at(time.now() + AGAIN, () -> offer(migration));
+      time.at(time.now() + BUSY_RETRY_MILLIS, () -> offer(migration));
       return;
     }
     receiver.receiving++;
@@ -144,12 +158,12 @@ public final class Migrator {
   }
 
   private long duration(Migration migration) {
-    Sender sender = handler(migration.from().node().id());
+    NodeMigrations sender = migrationsOf(migration.from().node().id());
     long sleep = migration.from().node().setting(migration.from().namespace(), "migrate-sleep");
     int records = migration.partition().copyOf(migration.from()).size();
     long micros = pace.micros(records, sleep, sender.sending) + sender.carriedMicros;
-    sender.carriedMicros = micros % MICROS;
-    return micros / MICROS;
+    sender.carriedMicros = micros % MICROS_PER_MILLI;
+    return micros / MICROS_PER_MILLI;
   }
 
   private void finish(Migration migration) {
@@ -164,17 +178,21 @@ public final class Migrator {
         .takeOver(partition.copyOf(from), to.node().latestWins(to.namespace()), to::isTruncated);
     from.counters().sent(partition.copyOf(from).size());
     to.counters().received(partition.copyOf(from).size());
-    handler(from.node().id()).sending--;
-    handler(to.node().id()).receiving--;
+    migrationsOf(from.node().id()).sending--;
+    migrationsOf(to.node().id()).receiving--;
     if (to == partition.finalMaster()) {
       received(partition, from);
     } else {
       partition.filling().remove(to);
-      partition.copyOf(to).version(new PartitionVersion(key, 0, false, false, false));
+      partition
+          .copyOf(to)
+          .version(
+              new PartitionVersion(
+                  key, 0, /* master= */ false, /* subset= */ false, /* evade= */ false));
       to.node().mapChanged();
     }
     if (partition.isDone()) {
-      time.at(time.now() + SIGNAL, () -> allDone(partition));
+      time.at(time.now() + SIGNAL_MILLIS, () -> allDone(partition));
     }
     resume(from.node().id());
     resume(to.node().id());
@@ -191,8 +209,14 @@ public final class Migrator {
       handOver(partition, from, master);
     }
     if (partition.awaited().isEmpty()) {
-      partition.copyOf(master).version(new PartitionVersion(key, 0, true, false, false));
-      partition.filling().forEach(to -> lead(Migration.of(partition, master, to, false)));
+      partition
+          .copyOf(master)
+          .version(
+              new PartitionVersion(
+                  key, 0, /* master= */ true, /* subset= */ false, /* evade= */ false));
+      partition
+          .filling()
+          .forEach(to -> enqueue(Migration.of(partition, master, to, /* lead= */ false)));
     }
   }
 
@@ -200,16 +224,27 @@ public final class Migrator {
   private static void handOver(Partition partition, NodeNamespace from, NodeNamespace master) {
     partition.working(master);
     partition.duplicates().remove(master);
-    PartitionVersion left = partition.copyOf(from).version();
-    PartitionVersion mine = partition.copyOf(master).version();
-    if (left != null && mine != null) {
+    PartitionVersion ofOldMaster = partition.copyOf(from).version();
+    PartitionVersion ofNewMaster = partition.copyOf(master).version();
+    if (ofOldMaster != null && ofNewMaster != null) {
       partition
           .copyOf(from)
           .version(
-              new PartitionVersion(left.key(), left.family(), false, left.subset(), left.evade()));
+              new PartitionVersion(
+                  ofOldMaster.key(),
+                  ofOldMaster.family(),
+                  /* master= */ false,
+                  ofOldMaster.subset(),
+                  ofOldMaster.evade()));
       partition
           .copyOf(master)
-          .version(new PartitionVersion(mine.key(), mine.family(), true, false, false));
+          .version(
+              new PartitionVersion(
+                  ofNewMaster.key(),
+                  ofNewMaster.family(),
+                  /* master= */ true,
+                  /* subset= */ false,
+                  /* evade= */ false));
     }
     from.node().mapChanged();
     master.node().mapChanged();

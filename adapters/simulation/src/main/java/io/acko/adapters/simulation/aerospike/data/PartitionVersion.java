@@ -20,7 +20,7 @@ public record PartitionVersion(
    * applies after a node has restarted, or has been outside any cluster for a long time.
    */
   PartitionVersion asIncomplete() {
-    return new PartitionVersion(key, family, false, true, evade);
+    return new PartitionVersion(key, family, /* master= */ false, /* subset= */ true, evade);
   }
 
   boolean isFull() {

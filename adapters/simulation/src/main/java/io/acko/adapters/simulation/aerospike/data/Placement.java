@@ -59,8 +59,13 @@ public final class Placement {
    * Returns the partition count of the fullest node divided by the mean, such as 1.5 for 50% above
    * the mean.
    *
-   * <p>The ratio is computed only if two node IDs have the same hash, like the IDs from {@code
-   * PairedNodeIds}. Otherwise the distribution counts as even, and the result is 1.
+   * <p>Node IDs normally have different hashes. The distribution then counts as even, and the
+   * result is 1.
+   *
+   * <p>With {@code replicaPlacement: AcrossRacks}, the operator deliberately gives two pods in
+   * different racks IDs with the same hash (see {@code PairedNodeIds}). Such nodes are neighbours
+   * in every node sequence, so that one holds the replicas of the other. The ratio is computed only
+   * if the cluster has such a pair.
    */
   public double imbalance(int replicas) {
     if (Arrays.stream(nodeHashes).distinct().count() == nodeHashes.length) {

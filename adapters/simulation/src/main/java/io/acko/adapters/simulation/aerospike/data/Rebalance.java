@@ -79,7 +79,9 @@ final class Rebalance {
       }
       if (partition.isReplica(nodeNamespace)) {
         boolean master = nodeNamespace == partition.finalMaster();
-        partition.copyOf(nodeNamespace).version(new PartitionVersion(key, 0, master, false, false));
+        partition
+            .copyOf(nodeNamespace)
+            .version(new PartitionVersion(key, 0, master, /* subset= */ false, /* evade= */ false));
       } else {
         partition.copyOf(nodeNamespace).drop();
       }
@@ -97,7 +99,12 @@ final class Rebalance {
   private void addFamily(@Nullable PartitionVersion version) {
     families.add(
         version == null
-            ? new PartitionVersion(0, PartitionVersion.UNIQUE, false, false, false)
+            ? new PartitionVersion(
+                0,
+                PartitionVersion.UNIQUE,
+                /* master= */ false,
+                /* subset= */ false,
+                /* evade= */ false)
             : version);
   }
 
@@ -118,19 +125,26 @@ final class Rebalance {
     PartitionVersion old = before.get(n);
     boolean differing = !duplicates.isEmpty();
     if (n == working) {
-      return new PartitionVersion(key, n == 0 || !differing ? 0 : 1, true, false, false);
+      return new PartitionVersion(
+          key,
+          n == 0 || !differing ? 0 : 1,
+          /* master= */ true,
+          /* subset= */ false,
+          /* evade= */ false);
     }
     boolean hasData = old != null && !old.evade();
     if (n == 0) {
-      return new PartitionVersion(key, 0, false, !differing, !hasData);
+      return new PartitionVersion(key, 0, /* master= */ false, !differing, !hasData);
     }
     boolean replica = n < partition.places().size();
     if (!hasData || old == null) {
-      return replica ? new PartitionVersion(key, 0, false, true, true) : old;
+      return replica
+          ? new PartitionVersion(key, 0, /* master= */ false, /* subset= */ true, /* evade= */ true)
+          : old;
     }
     int family = differing ? familyOf(old) : 0;
     boolean subset = !replica || old.subset() || (differing && family == 0);
-    return new PartitionVersion(key, family, false, subset, false);
+    return new PartitionVersion(key, family, /* master= */ false, subset, /* evade= */ false);
   }
 
   /**

@@ -34,8 +34,8 @@ final class ClusterStateCommands {
         .add("partition-generation", _ -> Integer.toString(clusterView.partitionGeneration()))
         .add("rebalance-generation", _ -> Integer.toString(clusterView.rebalances()))
         .add("replicas", this::replicas)
-        .add("replicas-all", _ -> maps(true))
-        .add("replicas-master", _ -> maps(false))
+        .add("replicas-all", _ -> maps(/* all= */ true))
+        .add("replicas-master", _ -> maps(/* all= */ false))
         .add("partition-info", _ -> new PartitionInfo(server).toString())
         .constant("health-outliers", "")
         .constant("health-stats", "");

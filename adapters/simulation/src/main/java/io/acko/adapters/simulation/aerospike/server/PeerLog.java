@@ -16,12 +16,12 @@ public final class PeerLog {
 
   void arrived(Server server) {
     generation += 2;
-    put(new Peer(server, true, generation));
+    put(new Peer(server, /* present= */ true, generation));
   }
 
   void departed(Server server) {
     generation += 1;
-    put(new Peer(server, false, generation));
+    put(new Peer(server, /* present= */ false, generation));
   }
 
   /** Removes the former peers, which Aerospike calls alumni. */

@@ -51,6 +51,7 @@ public final class FaultScheduler {
     return value;
   }
 
+  /** Chooses an initial number. The parameters are those of {@link #text}. */
   public int number(String actor, String what, int random, int fallback) {
     return Integer.parseInt(text(actor, what, String.valueOf(random), String.valueOf(fallback)));
   }
@@ -60,6 +61,7 @@ public final class FaultScheduler {
     return Boolean.parseBoolean(text(actor, what, String.valueOf(random), "false"));
   }
 
+  /** Chooses a duration. The parameters are those of {@link #text}. */
   public Duration time(String actor, String what, Duration random, Duration fallback) {
     return Duration.parse(text(actor, what, random.toString(), fallback.toString()));
   }

@@ -68,7 +68,7 @@ public final class ScriptedNodes {
 
   void drain(String reference, String node) {
     resolved.put(reference, node);
-    env.kubernetes().cordon(node, true);
+    env.kubernetes().cordon(node, /* cordoned= */ true);
     if (draining.add(node)) {
       evictAll(node, new TreeSet<>());
     }
@@ -114,7 +114,7 @@ public final class ScriptedNodes {
 
   void fail(String reference, String node) {
     resolved.put(reference, node);
-    env.kubernetes().cordon(node, true);
+    env.kubernetes().cordon(node, /* cordoned= */ true);
     for (StoredObject pod : on(node)) {
       env.aerospike().kill(pod.key());
       env.kubernetes().failNodeOf(pod.key());
@@ -124,7 +124,7 @@ public final class ScriptedNodes {
   void restore(String reference, String node) {
     resolved.remove(reference);
     draining.remove(node);
-    env.kubernetes().cordon(node, false);
+    env.kubernetes().cordon(node, /* cordoned= */ false);
   }
 
   boolean isDraining() {
