@@ -20,6 +20,7 @@ import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Reason;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
 import java.util.List;
@@ -201,6 +202,21 @@ class SmallClusterTest {
         .all()
         .forEach(pvc -> cluster.withoutObject(pvc.object().ref()));
     assertThat(risk(cluster)).contains("RecordsMayBeLost");
+  }
+
+  @Test
+  void changeOfTheDataFileLosesRecordsOnlyOnPodsThatStartWithIt() {
+    TestCluster cluster =
+        running(onPvc(3, 2)).withSpec(edited(onPvc(3, 2), "test.dat", "other.dat"));
+    cluster.reconcile();
+    assertThat(cluster.observed().resource().isSpecAccepted()).isTrue();
+    assertThat(risk(cluster.copy().without(POD).without("demo-0-1"))).contains("RecordsMayBeLost");
+
+    cluster.pod(POD).restartContainer();
+    cluster.pod("demo-0-1").restartContainer();
+    cluster.joined("5EEE").reconcile();
+
+    assertThat(cluster.status().problem(Reason.RECORDS_MAY_BE_LOST)).isEmpty();
   }
 
   @Test

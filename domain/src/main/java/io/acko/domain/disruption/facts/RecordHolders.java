@@ -2,6 +2,7 @@ package io.acko.domain.disruption.facts;
 
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -12,6 +13,7 @@ import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.Pvc;
+import io.acko.domain.state.storage.SupersededStorage;
 import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.Refill;
@@ -98,6 +100,47 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
         .filter(
             _ -> !NonPersistentNamespaces.changed(appliedSpec(), context.spec(), names).isEmpty())
         .filter(pod -> PodFailures.hasRevision(pod, context.spec(), names))
+        .isPresent();
+  }
+
+  /**
+   * Returns whether the server of a stopped holder reads its old records of a namespace when it
+   * starts again. If the spec changes the storage, that is known only once the server has started
+   * with a configuration that still has the old files.
+   */
+  public boolean readsOldFiles(String name, String namespace) {
+    ObjectNames names = context.observed().names();
+    if (NonPersistentNamespaces.causes(appliedSpec(), names).containsKey(namespace)) {
+      return false;
+    }
+    boolean isChanging =
+        NonPersistentNamespaces.causes(context.spec(), names).containsKey(namespace)
+            || NonPersistentNamespaces.changed(appliedSpec(), context.spec(), names)
+                .containsKey(namespace);
+    return !isChanging
+        || context
+            .pod(name)
+            .filter(pod -> !pod.terminating() && pod.server() != ServerContainerState.ABSENT)
+            .filter(pod -> hasAppliedStorage(pod, namespace))
+            .isPresent();
+  }
+
+  private boolean hasAppliedStorage(ObservedPod pod, String namespace) {
+    ObjectNames names = context.observed().names();
+    if (PodFailures.hasRevision(pod, appliedSpec(), names)) {
+      return true;
+    }
+    List<NamespaceStorage> running =
+        SupersededStorage.of(context.observed(), pod).orElse(List.of());
+    return appliedSpec()
+        .rack(pod.rack())
+        .flatMap(
+            rack ->
+                NamespaceStorage.named(NamespaceStorage.of(appliedSpec(), rack, names), namespace))
+        .flatMap(
+            applied ->
+                NamespaceStorage.named(running, namespace)
+                    .filter(now -> applied.lossOnChangeTo(now).or(now::lossOnRestart).isEmpty()))
         .isPresent();
   }
 

@@ -62,17 +62,13 @@ public final class RestartDataLoss {
     }
     Rack rack = resource.rack(context.pod(pod).orElseThrow().rack());
     List<NamespaceStorage> desired = NamespaceStorage.of(resource.spec(), rack, resource.names());
-    return named(running.get(), namespace)
+    return NamespaceStorage.named(running.get(), namespace)
         .flatMap(
             old ->
-                named(desired, namespace)
+                NamespaceStorage.named(desired, namespace)
                     .map(old::lossOnChangeTo)
                     .orElse(Optional.of("was removed from the spec")))
         .map(cause -> "the namespace " + cause);
-  }
-
-  private static Optional<NamespaceStorage> named(List<NamespaceStorage> all, String namespace) {
-    return all.stream().filter(one -> one.name().equals(namespace)).findFirst();
   }
 
   /** Returns why a planned restart from the applied spec to the desired spec loses the data. */

@@ -12,7 +12,6 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.storage.ClusterPvcs;
-import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.PersistedOperatorState;
@@ -30,7 +29,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * Detects that records may have been lost, which Community Edition does not report.
@@ -242,14 +240,12 @@ public final class DataLossDetector {
         continue;
       }
       // Hibernation starts only if every namespace survives it or its loss is accepted.
-      boolean kept =
-          context.operatorState().hibernation().isPresent()
-              || isPersistent(context.observed().resource(), namespace.getKey());
+      boolean hibernates = context.operatorState().hibernation().isPresent();
       List<String> emptied =
           stopped.stream()
               .filter(
                   pod ->
-                      !kept
+                      !(hibernates || holders.readsOldFiles(pod, namespace.getKey()))
                           || holders.hasLostPvc(pod)
                           || holders.wasRemoved(pod)
                           || wasEmptied(updated, holders, pod, namespace.getValue()))
@@ -376,19 +372,6 @@ public final class DataLossDetector {
     }
     return Optional.of(
         new PossibleDataLoss(namespaces, killed, time, PossibleDataLoss.Kind.RECENT_WRITES));
-  }
-
-  /**
-   * Returns whether the namespace keeps its data in a restart, under both specs. A server may have
-   * stopped under the applied spec and started under the desired spec.
-   */
-  private static boolean isPersistent(ClusterResource resource, String namespace) {
-    ClusterSpec before = resource.appliedSpec().orElse(resource.spec());
-    return Stream.of(
-            NonPersistentNamespaces.causes(before, resource.names()),
-            NonPersistentNamespaces.causes(resource.spec(), resource.names()),
-            NonPersistentNamespaces.changed(before, resource.spec(), resource.names()))
-        .noneMatch(causes -> causes.containsKey(namespace));
   }
 
   /**

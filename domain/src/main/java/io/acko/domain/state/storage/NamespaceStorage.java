@@ -90,7 +90,8 @@ public record NamespaceStorage(
 
   /**
    * Returns the storage with which a pod of the rack would start now; empty if its ConfigMap is
-   * missing or cannot be parsed. Only the data files and their size are read.
+   * missing or cannot be parsed. {@code deletedOnRestart} is always false, because the file does
+   * not show it.
    */
   static List<NamespaceStorage> inConfigMap(ObservedCluster observed, int rack, Storage storage) {
     String text = observed.configMapEntry(rack, PersistedKey.AEROSPIKE_CONF.key()).orElse("");
@@ -100,8 +101,8 @@ public record NamespaceStorage(
   }
 
   /**
-   * Returns the storage of each namespace in a configuration file. Only the data files and their
-   * size are read.
+   * Returns the storage of each namespace in a configuration file. {@code deletedOnRestart} is
+   * always false, because the file does not show it.
    */
   static List<NamespaceStorage> in(ConfFile conf, Storage storage) {
     return conf.blocks("namespace").stream().map(block -> filesOf(block, storage)).toList();
@@ -114,11 +115,17 @@ public record NamespaceStorage(
             .filter(one -> !one.values().isEmpty())
             .map(one -> StorageLocation.of(one.values().getLast(), storage))
             .toList();
+    boolean startsEmpty =
+        namespace
+            .block("storage-engine")
+            .flatMap(engine -> engine.values("cold-start-empty"))
+            .filter(values -> values.stream().allMatch("true"::equalsIgnoreCase))
+            .isPresent();
     return new NamespaceStorage(
         String.join(" ", namespace.label()),
         files,
         Optional.of(BigInteger.valueOf(CapacitySetting.FILE_SIZE.in(namespace))),
-        /* startsEmpty= */ false,
+        startsEmpty,
         /* deletedOnRestart= */ false);
   }
 
@@ -167,6 +174,11 @@ public record NamespaceStorage(
       }
     }
     return isTruncatedBy(next) ? Optional.of("gets a smaller filesize") : Optional.empty();
+  }
+
+  /** Returns the storage of the namespace with this name. */
+  public static Optional<NamespaceStorage> named(List<NamespaceStorage> all, String namespace) {
+    return all.stream().filter(one -> one.name().equals(namespace)).findFirst();
   }
 
   /** Returns the total size of the files on a volume. */

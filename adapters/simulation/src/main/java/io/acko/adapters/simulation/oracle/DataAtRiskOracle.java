@@ -6,11 +6,13 @@ import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.Reason;
@@ -200,7 +202,31 @@ public final class DataAtRiskOracle implements Oracle {
     return !survivesRestart(member)
         ? hasStopped(member)
         : refilled.contains(member.pod().uid().text())
-            || member.pvcs().stream().anyMatch(pvc -> !exists(pvc));
+            || member.pvcs().stream().anyMatch(pvc -> !exists(pvc))
+            || successorLacksFiles(member);
+  }
+
+  /**
+   * Returns whether the pod was deleted, and the next pod does not use all its data files. If the
+   * next server has not started yet, the ConfigMap shows which files it will use.
+   */
+  private boolean successorLacksFiles(Member member) {
+    if (exists(member.pod()) || member.server().isEmpty()) {
+      return false;
+    }
+    Server former = member.server().get();
+    List<String> paths = new DataFiles(former, client.namespace()).paths();
+    ObjectKey pod = member.pod().key();
+    Optional<Server> successor = aerospike.server(pod).filter(one -> !one.equals(former));
+    if (successor.isPresent()) {
+      return !new DataFiles(successor.get(), client.namespace()).paths().containsAll(paths);
+    }
+    String statefulSet = pod.name().substring(0, pod.name().lastIndexOf('-'));
+    return store
+        .get(pod.sibling(ObjectKind.CONFIG_MAP.kind(), statefulSet + "-config"))
+        .flatMap(configMap -> configMap.written().text("data", "aerospike.conf"))
+        .filter(conf -> !paths.stream().allMatch(conf::contains))
+        .isPresent();
   }
 
   private boolean survivesRestart(Member member) {
