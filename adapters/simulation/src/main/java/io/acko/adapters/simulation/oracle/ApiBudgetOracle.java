@@ -91,9 +91,10 @@ public final class ApiBudgetOracle implements Oracle {
   private int mostPods = 1;
   private int lastDisturbances;
 
-  /** A former leader does not know the Retry-After that its successor received. */
-
-  /** Active while the current write is a delayed write from a former leader. */
+  /**
+   * Active while the current write is a delayed write from a former leader. A former leader does
+   * not know the Retry-After that its successor received.
+   */
   private final DelayedWriteDetector delayedWrite;
 
   private final ReconcileObservations views;

@@ -57,9 +57,10 @@ public final class ConfirmationOracle implements Oracle {
   /** The cluster key that all nodes have reported in every response since the given time. */
   private record Agreement(String key, Instant since, int clockChanges) {}
 
-  /** Delayed writes are based on a former leader's observations; other oracles check them. */
-
-  /** Active while the current write is a delayed write from a former leader. */
+  /**
+   * Active while the current write is a delayed write from a former leader. Delayed writes are
+   * based on a former leader's observations; other oracles check them.
+   */
   private final DelayedWriteDetector delayedWrite;
 
   /** The number of clock changes at the last observation. */
