@@ -220,6 +220,18 @@ class SmallClusterTest {
   }
 
   @Test
+  void podWithADynamicChangeMayHaveStartedWithTheNewDataFile() {
+    TestCluster cluster =
+        running(onPvc(2, 2)).withSpec(edited(onPvc(2, 2), "test.dat", "other.dat"));
+    cluster.reconcile();
+    String hash = cluster.observed().pod(POD).orElseThrow().runningHash();
+
+    cluster.podNames().forEach(pod -> cluster.pod(pod).marked(hash, "earlier").restartContainer());
+
+    assertThat(risk(cluster.joined("5EEE"))).contains("RecordsMayBeLost");
+  }
+
+  @Test
   void reportOfALossEndsWhenTheNewPvcGetsTheRetainedVolume() {
     TestCluster cluster = running(onPvc(1, 1)).without(POD);
     ObservedObject old = ClusterPvcs.of(cluster.observed()).all().getFirst().object();
