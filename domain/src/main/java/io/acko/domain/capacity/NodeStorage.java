@@ -4,10 +4,15 @@ package io.acko.domain.capacity;
  * The storage of one Aerospike namespace on one node, as an input of a capacity forecast: its
  * limits, what it contains, and the removed records that a restart would bring back.
  *
+ * <p>A server that evicts records removes those that expire before a certain time, the
+ * <em>cutoff</em>. The evicted records can remain on disk, but a server that starts from its disk
+ * (a cold start) remembers the cutoff and skips them. The server command {@code eviction-reset}
+ * removes the cutoff. Without the cutoff, a cold start loads the evicted records too.
+ *
  * @param blocks what its occupied blocks contain
  * @param dead an estimate of the deleted and truncated records that a cold start loads
- * @param deadWithoutCutoff the same estimate plus the evicted records, which a start loads too
- *     after {@code eviction-reset}
+ * @param deadWithoutCutoff the estimate for a cold start after the cutoff is removed: {@code dead}
+ *     plus the evicted records
  */
 public record NodeStorage(
     NamespaceLimits limits,
@@ -31,7 +36,10 @@ public record NodeStorage(
     return new NodeStorage(other, blocks, dead, deadWithoutCutoff);
   }
 
-  /** Returns this storage after {@code eviction-reset}, when a start also loads evicted records. */
+  /**
+   * Returns this storage after {@code eviction-reset} has removed the cutoff. A cold start then
+   * loads the evicted records too, so both estimates become {@code deadWithoutCutoff}.
+   */
   NodeStorage withoutCutoff() {
     return new NodeStorage(limits, blocks, deadWithoutCutoff, deadWithoutCutoff);
   }

@@ -16,15 +16,20 @@ import java.util.Optional;
  * <ul>
  *   <li>If nodes have different replication factors when they connect to each other, they keep
  *       their old cluster keys and partition maps until the membership changes. Making the factors
- *       equal does not help, and {@code recluster} is rejected.
+ *       equal does not help, and {@code recluster} is rejected. {@link #isStalled(ObservedCluster)}
+ *       detects this stall.
  *   <li>A node without free storage blocks acknowledges no migrated records until it restarts with
- *       more storage.
+ *       more storage. {@code endsWithRestartOf} detects this stall.
  * </ul>
  */
 public final class StalledMigrations {
   /**
-   * How long a stall must last before the operator treats it as real. After each membership change,
-   * even a healthy cluster looks stalled for milliseconds, or for seconds on a slow host.
+   * How long {@link #isStalled(ObservedCluster)} must stay true before {@code
+   * ReplicationFactorPolicy} makes a node rejoin. After each membership change, even a healthy
+   * cluster looks stalled for milliseconds, or for seconds on a slow host. {@code OrphanNodes}
+   * gives a starting node the same time to join.
+   *
+   * <p>The stall of a node without free blocks has its own threshold, {@code NO_PROGRESS}.
    */
   public static final Duration STALL_THRESHOLD = Duration.ofMinutes(2);
 
@@ -41,7 +46,11 @@ public final class StalledMigrations {
 
   private StalledMigrations() {}
 
-  /** Returns whether every member serves, and only the restart of these pods can end a stall. */
+  /**
+   * Returns whether migrations are stalled because these pods have no free blocks, and a restart of
+   * the pods would end the stall. The result is false unless every member of the cluster serves
+   * requests.
+   */
   static boolean endsWithRestartOf(SafetyContext context, List<String> pods) {
     return awaitsFreeBlocks(context, pods)
         && context.members().stream()
@@ -62,6 +71,8 @@ public final class StalledMigrations {
     return remaining > 0
         && stored
             .filter(before -> before.remainingPartitions() == remaining)
+            // Despite its name, lastChecked is when the number of remaining partitions last
+            // changed. That must be at least NO_PROGRESS ago.
             .filter(before -> !before.lastChecked().plus(NO_PROGRESS).isAfter(context.now()))
             .isPresent()
         && context.nodes().stream().allMatch(StalledMigrations::hasRebalanced)
@@ -70,9 +81,9 @@ public final class StalledMigrations {
   }
 
   /**
-   * Returns whether all serving nodes are connected to each other but no node allows migrations,
-   * which may be temporary. Cluster keys are not compared, because they differ if the stall began
-   * after a network partition.
+   * Detects the stall that follows different replication factors. Returns whether all serving nodes
+   * are connected to each other but no node allows migrations, which may be temporary. Cluster keys
+   * are not compared, because they differ if the stall began after a network partition.
    */
   public static boolean isStalled(ObservedCluster observed) {
     List<AerospikeEndpoint> servers = observed.servers();

@@ -21,6 +21,10 @@ import java.util.Optional;
  * Checks that every pod could be scheduled again after a spec change, for example one that raises
  * the memory request.
  *
+ * <p>Broken pods are an exception. If a broken pod could be scheduled with the change, the change
+ * may repair that pod. The whole change then passes this check, even if other pods could not be
+ * scheduled or a ResourceQuota has no room.
+ *
  * <p>The check runs before the change is written to the StatefulSets. From then on, a node drain
  * would also recreate pods with the change, and {@link SuccessorCheck} covers only the operator's
  * own restarts.
@@ -55,6 +59,12 @@ public final class SchedulingCheck {
   public static UnwatchedResourceQuery addTo(
       UnwatchedResourceQuery query, ObservedCluster observed) {
     ClusterResource resource = observed.resource();
+    // The check needs no objects in these cases, in the order of the conditions:
+    // - The cluster is being deleted, or is paused.
+    // - The user has set spec.lifecycle.preflight to false.
+    // - The spec is applied already.
+    // - No rack has a change that needs a test.
+    // - The spec has validation errors, so it will not be applied.
     if (resource.deleting()
         || resource.spec().paused()
         || !resource.lifecycle().hasPreflight()
@@ -82,6 +92,15 @@ public final class SchedulingCheck {
         observed, observed.unwatched().scheduling().isPresent() ? changes(observed) : List.of());
   }
 
+  /**
+   * Returns a change for each untested rack whose scheduling constraints the spec changes. There
+   * are none if the preflight is disabled, the template in {@code spec.templateRef} is unavailable,
+   * or the cluster hibernates.
+   *
+   * <p>{@link #of} can call this method although {@link #addTo} requested nothing, because {@link
+   * SuccessorCheck} requests scheduling data too. The preflight setting is therefore tested again
+   * here.
+   */
   private static List<Change> changes(ObservedCluster observed) {
     ClusterResource resource = observed.resource();
     if (!resource.lifecycle().hasPreflight()
@@ -132,8 +151,11 @@ public final class SchedulingCheck {
         boolean isBroken =
             observed.pod(pod).filter(one -> one.isFailing() && !one.isServerReady()).isPresent();
         if (isBroken && obstacle.isEmpty()) {
-          return Optional.empty(); // The change may repair this pod.
+          // The change may repair this pod, so the whole change passes. The obstacles of all other
+          // pods are ignored, and the quota is not checked.
+          return Optional.empty();
         }
+        // A broken pod does not serve anyway, so its obstacle does not block the change.
         if (!isBroken) {
           obstacle.ifPresent(
               text -> obstacles.add(text + ", so " + pod + " could not start again"));

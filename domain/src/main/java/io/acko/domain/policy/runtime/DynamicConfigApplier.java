@@ -156,9 +156,19 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
 
   /**
    * Returns the ID of the container run for which the new configuration hash is valid. A container
-   * restart loses dynamic settings, so the hash is normally valid only for the current run. If only
-   * the replication factor changed, the pod keeps its earlier run ID, because a restarted container
-   * reads the factor from the ConfigMap.
+   * restart loses dynamic settings, so the hash is normally valid only for the current run.
+   *
+   * <p>A target has no settings if, for example, only the replication factor or {@code
+   * min-cluster-size} changed, because other policies set those two. A restarted container reads
+   * both from the ConfigMap, so it does not lose this change. The result then depends on the pod's
+   * history:
+   *
+   * <ul>
+   *   <li>If the pod has a run ID from an earlier dynamic change, it keeps that ID, because a
+   *       restart may still lose the earlier change.
+   *   <li>Otherwise the result is {@link ObservedPod#EVERY_RUN}: the hash stays valid after a
+   *       container restart.
+   * </ul>
    */
   private static String runId(Target target) {
     ObservedPod.Containers containers = target.pod().containers();

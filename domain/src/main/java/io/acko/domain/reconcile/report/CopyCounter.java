@@ -122,6 +122,15 @@ final class CopyCounter {
     return namespace.configuredReplicationFactor().known().orElse(effective) < effective;
   }
 
+  /**
+   * Counts the copies of the partition that has the fewest.
+   *
+   * @param maps the partition map of each server, by pod, with a bit for each partition that it
+   *     lists
+   * @param migrating the pods that have migrations pending in this namespace
+   * @param uncounted the pods that report no map, but may have accepted writes in a separate
+   *     cluster
+   */
   private static Copies count(
       SortedMap<String, BigInteger> maps,
       Set<String> migrating,
@@ -132,6 +141,7 @@ final class CopyCounter {
     Arrays.fill(moreThan, BigInteger.ZERO);
     for (BigInteger held : maps.values()) {
       for (int n = maps.size(); n > 0; n--) {
+        // If a partition had at least n copies, a copy on this server makes it more than n.
         moreThan[n] = moreThan[n].or(moreThan[n - 1].and(held));
       }
       moreThan[0] = moreThan[0].or(held);
@@ -140,8 +150,13 @@ final class CopyCounter {
     if (all.signum() == 0) {
       return new Copies.Unknown("no server reports a partition");
     }
-    // This is the number of copies of the partition that has the fewest.
+    // If moreThan[n] equals "all", every listed partition has more than n copies. For example,
+    // partition A has three copies and B has two. The array then starts with {A, B}, {A, B}, {A}.
+    // Two elements equal "all", so there are two complete copies.
     int complete = (int) Stream.of(moreThan).filter(all::equals).count();
+    // An uncounted server may have the only copy of a write, so the user must not stop it. A
+    // result of several copies names no pods and would hide that risk, so it becomes unknown. A
+    // result of one copy names the pods that must not stop, and includes the uncounted servers.
     if (complete > 1) {
       return uncounted.isEmpty()
           ? new Copies.Counted(complete, medium, List.of())
@@ -252,13 +267,16 @@ final class CopyCounter {
   /**
    * Returns whether the server refuses connections or answers without a map, as it does while
    * starting. A server that is merely unreachable may be serving clients.
+   *
+   * <p>{@link #uncountedServers} tests only pods that report no map. If such a server has answered
+   * at all, it has therefore answered without a map.
    */
   private boolean isKnownToBeStarting(ObservedPod pod) {
     return observed
         .node(pod.name())
         .unknownReason()
         .map(AerospikeEndpoint.CONNECTION_REFUSED::equals)
-        .orElse(true);
+        .orElse(true); // The server has answered.
   }
 
   /**

@@ -65,7 +65,14 @@ public final class StatusCalculator {
     this.operatorVersion = operatorVersion;
   }
 
-  /** Computes the status after a reconcile. */
+  /**
+   * Computes the status after a reconcile.
+   *
+   * <p>The input has two views of the same cluster. {@code observed()} has the current spec, which
+   * the operator may not have accepted, for example because it is invalid. In that case, {@code
+   * inEffect()} has the last accepted spec instead, if the status records one. Otherwise the two
+   * views are equal.
+   */
   public ClusterStatus calculate(StatusInput input) {
     ClusterResource resource = input.observed().resource();
     ClusterStatus before = resource.status();
@@ -73,12 +80,17 @@ public final class StatusCalculator {
         ClusterHealth.of(input.inEffect(), resource.spec(), input.now(), input.cache());
     SortedMap<String, Member> members = MemberTracker.of(input);
     List<Problem> pods = PodProblems.of(input, health.podProblems(), members);
-    PhaseCalculator ofSpec = PhaseCalculator.of(input, health, pods);
-    // ofSpec is the phase without the restore of spec.bootstrap, so the spec counts as applied
-    // during that restore. The validation of updates needs an applied spec to protect the restored
+    // A new cluster may restore a backup (spec.bootstrap). The status shows "phase", which is not
+    // Completed until that restore has ended. "ofSpec" ignores the restore, so the spec counts as
+    // applied meanwhile. The validation of updates needs an applied spec to protect the restored
     // data.
+    PhaseCalculator ofSpec = PhaseCalculator.of(input, health, pods);
     boolean completed = ofSpec.phase() == ClusterPhase.COMPLETED;
     PhaseCalculator phase = ofSpec.withBootstrap(input);
+    // A spec is first accepted, and then rolled out. These three specs can therefore differ:
+    // - current: the spec that the resource has now
+    // - valid: the last accepted spec, whose rollout may be unfinished
+    // - applied: the last spec whose rollout has finished
     Optional<JsonObject> current =
         Optional.of(resource.spec().document()).filter(StatusCalculator::fits);
     Optional<JsonObject> applied = completed ? current : before.appliedSpec();
@@ -105,6 +117,7 @@ public final class StatusCalculator {
             .selector(resource.names().selectorText())
             .aerospikeConfig(runningConfig(input.observed(), completed || startsHibernation))
             .appliedSpec(applied)
+            // An empty acceptedSpec means "the same as appliedSpec".
             .acceptedSpec(valid.equals(applied) ? Optional.empty() : valid)
             .operatorVersion(operatorVersion)
             .lastReconcileTime(before.lastReconcileTime())
@@ -150,6 +163,7 @@ public final class StatusCalculator {
     if (completed) {
       return spec.aerospikeConfig().filter(StatusCalculator::fits);
     }
+    // The candidates are the current spec, and then the last accepted spec if it differs.
     return Stream.concat(
             Stream.of(spec),
             before
@@ -157,12 +171,15 @@ public final class StatusCalculator {
                 .filter(one -> !one.equals(spec.document()))
                 .map(ClusterSpec::read)
                 .stream())
+        // Skip a candidate whose configuration the status records already.
         .filter(one -> !one.aerospikeConfig().equals(before.aerospikeConfig()))
+        // Take the first candidate whose configuration has reached all ready nodes.
         .filter(
             one ->
                 before.appliedSpec().isPresent() && ConfigUpdate.hasReachedAllNodes(one, observed))
         .findFirst()
         .map(one -> one.aerospikeConfig().filter(StatusCalculator::fits))
+        // Without such a candidate, keep the recorded configuration.
         .orElse(before.aerospikeConfig());
   }
 

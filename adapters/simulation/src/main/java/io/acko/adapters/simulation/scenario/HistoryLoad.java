@@ -102,10 +102,11 @@ final class HistoryLoad {
   /**
    * Ends the truncations, so that the cluster can become idle.
    *
-   * <p>The operator forecasts whether a restart would evict records. No server statistic counts
-   * truncated records, so the first truncation after a server starts changes that forecast. The
-   * operator then correctly updates the status and the PDB, but an idle cluster must cause no
-   * writes.
+   * <p>The simulation checks that the operator writes nothing to Kubernetes while the cluster is
+   * idle. A truncation could fail that check although the operator is correct. The operator
+   * forecasts whether a restart would evict records, and must estimate the truncated records,
+   * because no server statistic counts them. The first truncation after a server starts changes
+   * that forecast, so the operator updates the status and the PDB.
    */
   void stopTruncating() {
     truncates = false;

@@ -7,7 +7,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One namespace on one Aerospike node: its partition replicas, counters and partition map. */
+/**
+ * One namespace on one Aerospike node: its partition replicas, counters and partition map.
+ *
+ * <p>The namespace has two kinds of records. The records that simulated clients write are stored
+ * one by one, in {@code copies}. The <em>bulk</em> records only fill the namespace, and there can
+ * be millions of them. They are not stored, but only counted in {@code bulk}. Totals such as {@link
+ * #objects} and {@link #evicted()} include both kinds.
+ */
 public final class NodeNamespace {
   private final MigrationNode node;
   private final String namespace;
@@ -141,14 +148,19 @@ public final class NodeNamespace {
   }
 
   /**
-   * Returns how many records the node had at the last {@link #fragment}, even if a cold start has
-   * happened since. At most this many records lie in fragmented blocks. The model assumes that any
-   * further records arrived by migration, fill new blocks, and leave the node first.
+   * Returns how many records count as overwritten by updates. Updates leave gaps in the storage
+   * blocks, so the model treats the blocks of these records as fragmented.
+   *
+   * <p>The result is the node's record count at the last {@link #fragment}, even if a cold start
+   * has happened since. It is an upper limit, because the node may have fewer records now. The
+   * model assumes that any further records arrived by migration, fill new blocks, and leave the
+   * node first.
    */
   public long overwritten() {
     return overwritten;
   }
 
+  /** Returns this node's part of the records that are only counted, and not stored. */
   public BulkShare bulk() {
     return bulk;
   }
