@@ -54,6 +54,9 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
   private Instant reconcileStart = Instant.EPOCH;
   private Instant lastChange = Instant.EPOCH;
 
+  /** All record evictions so far. The servers forget them when the operator resets the cutoff. */
+  private final List<Eviction> evictions = new ArrayList<>();
+
   /**
    * The pods that the current reconcile knows to have started. Either the cache shows their server
    * container, or the status lists them in the last stable cluster.
@@ -109,6 +112,12 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
   @Override
   public void stopped(Server server) {
     lastChange = engine.now();
+  }
+
+  @Override
+  public void evicted(Server server) {
+    evictions.add(
+        new Eviction(engine.now().toEpochMilli(), server.evictionCutoff(client.namespace())));
   }
 
   @Override
@@ -237,21 +246,27 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
 
   /**
    * Returns whether the cluster has evicted a record, and only servers that missed the eviction
-   * still have it. Such a server drops the record as soon as it joins, so it has no copy to
-   * protect.
+   * still have it. The record is gone for clients, so such a server has no copy to protect.
    */
   private boolean awaitsEviction(String key) {
     String namespace = client.namespace();
     List<Server> servers = aerospike.mesh().running();
-    long cutoff =
-        servers.stream().mapToLong(server -> server.evictionCutoff(namespace)).max().orElse(0);
     return servers.stream()
         .allMatch(
             server ->
                 server.nodeNamespace(namespace).flatMap(data -> data.record(key)).stream()
-                    .allMatch(
-                        record ->
-                            record.expiresAt() <= cutoff
-                                && server.evictionCutoff(namespace) < cutoff));
+                    .allMatch(record -> missedEviction(server, record)));
   }
+
+  private boolean missedEviction(Server server, StoredRecord record) {
+    return evictions.stream()
+        .anyMatch(
+            eviction ->
+                record.at() <= eviction.time()
+                    && record.expiresAt() <= eviction.cutoff()
+                    && server.evictionCutoff(client.namespace()) < eviction.cutoff());
+  }
+
+  /** A record eviction. Both its time and the last evicted expiration time are in milliseconds. */
+  private record Eviction(long time, long cutoff) {}
 }

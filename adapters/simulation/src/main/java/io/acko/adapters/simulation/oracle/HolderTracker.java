@@ -234,8 +234,10 @@ public final class HolderTracker implements Oracle, MeshListener {
     }
 
     // A server refuses a min-cluster-size above its current cluster size, so the operator cannot
-    // apply the change while a member is missing.
+    // apply the change while a member is missing. While the servers form no cluster, the operator
+    // cannot learn that the records have moved either.
     if (unobservedChange.filter(reaction::isDueFor).isPresent()
+        && running.stream().anyMatch(server -> server.clusterView().size() > 0)
         && holders.with(joiners).absentFrom(present).stream().noneMatch(servers::containsKey)) {
       unobservedChange = Optional.empty();
       minimumMayBeTooLow = false;

@@ -53,6 +53,8 @@ class PastFailuresTest {
     "the second namespace is created with a mistyped name, mistakes, 1404111",
     "a repair replaces the pod that opened the breaker, mistakes, 187",
     "a server that has not joined still has evicted records, chaos, 1982",
+    "the cutoff is reset before a server with evicted records has joined, swarm, 1921666",
+    "the cluster recovers and stops again while the operator is paused, short, 1921939",
     "the cluster is created again while one of its PVCs is empty, short, 635",
     "a rack is scaled to zero manually while its change is unschedulable, mistakes, 471",
     "the StatefulSet of one rack is deleted, swarm, 1301946",
