@@ -1,0 +1,87 @@
+package io.acko.domain.failure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Doc;
+import io.acko.domain.json.JsonValue;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each row is a validation error of the API server: its field and its message. */
+class SentFieldsTest {
+  private final SentFields sent =
+      new SentFields(
+          Doc.of(
+                  """
+                  {metadata: {labels: {team: "a b", "bad key": x}},
+                   spec: {
+                     clusterIP: None, ipFamilies: [IPv4], ports: [{port: 70000, nodePort: 80}],
+                     template: {metadata: {annotations: {example.com/note: long}}},
+                     tolerations: [{operator: Exists, value: b}],
+                     selector: {matchExpressions: [{key: zone, values: [west]}]},
+                     containers: [
+                       {name: Logs, image: a, args: [], workingDir: "", tty: true, priority: -1,
+                        livenessProbe: {periodSeconds: 5}, securityContext: {privileged: true},
+                        env: [{name: a, value: b, valueFrom: {fieldRef: {}}}],
+                        resources: {requests: {cpu: 2000m, memory: 2Gi}, limits: {cpu: 1000m}}},
+                       {name: b}]}}
+                  """)
+              .with("note", JsonValue.of("a\"b")));
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          a text                       | spec.containers[0].name                     | Invalid value: "Logs": must be lower case
+          a number                     | spec.ports[0].port                          | Invalid value: 70000: must be below 65536
+          a negative number            | spec.containers[0].priority                 | Invalid value: -1: must be positive
+          a boolean                    | spec.containers[0].tty                      | Invalid value: true: needs stdin
+          a text with a quotation mark | note                                        | Invalid value: "a\\"b": not allowed
+          an unsupported value         | spec.containers[0].image                    | Unsupported value: "a": supported values: "b"
+          a duplicate in a later item  | spec.containers[1].name                     | Duplicate value: "b"
+          the value of a label         | metadata.labels                             | Invalid value: "a b": not a label
+          the key of a label           | metadata.labels                             | Invalid value: "bad key": not a name
+          a path without metadata      | spec.template.annotations[example.com/note] | Too long
+          the value of a sibling       | spec.tolerations[0].operator                | Invalid value: "b": value must be empty
+          a whole object               | spec.selector                               | Invalid value: {"Key":"zone","Values":["west"],"Op":""}: bad
+          the name of the field        | spec.containers[0].livenessProbe            | Invalid value: "livenessProbe": not allowed
+          an object without a handler  | spec.containers[0].livenessProbe            | Required value: must specify a handler type
+          an object that is not quoted | spec.containers[0].env[0].valueFrom         | Invalid value: "": may not be specified
+          a missing field              | spec.containers[1].image                    | Required value
+          an empty field               | spec.containers[0].workingDir               | Required value
+          normalized quantities        | spec.containers[0].resources.requests       | Invalid value: "2": must be less than or equal to cpu limit of 1
+          """)
+  void theSentFieldsExplain(String name, String field, String message) {
+    assertThat(sent.explain(new ApiAnswer.Cause("FieldValueInvalid", field, message))).isTrue();
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          no field is named          | ''                                            | Forbidden
+          a changed text             | spec.containers[0].name                       | Invalid value: "Other": must be lower case
+          a changed number           | spec.ports[0].port                            | Invalid value: 80000: must be below 65536
+          a partly changed object    | spec.selector                                 | Invalid value: {"Key":"zone","Values":["east"]}: bad
+          an added label             | metadata.labels                               | Invalid value: "c d": not a label
+          an added field             | spec.containers[1].livenessProbe              | Required value: must specify a handler type
+          an added object            | spec.containers[1].env                        | Invalid value: "": may not be specified
+          an injected container      | spec.containers[2].image                      | Required value
+          a negative index           | spec.containers[-1].image                     | Required value
+          a removed value            | spec.containers[0].image                      | Required value
+          an emptied value           | spec.containers[0].image                      | Invalid value: "": must not be empty
+          the limit of a LimitRange  | spec.containers[0].resources.requests         | Invalid value: "2Gi": must be less than or equal to memory limit of 1Gi
+          a changed limit            | spec.containers[0].resources.requests         | Invalid value: "2": must be less than or equal to cpu limit of 500m
+          the range of node ports    | spec.ports[0].nodePort                        | Invalid value: 80: not in the valid range
+          the Service address        | spec.clusterIP                                | Invalid value: "None": may not change
+          the IP families            | spec.ipFamilies[0]                            | Invalid value: "IPv4": not configured on this cluster
+          a policy of the API server | spec.containers[0].securityContext.privileged | Forbidden: disallowed by cluster policy
+          a feature gate             | spec.containers[0].tty                        | Forbidden: the Feature Gate is disabled
+          an unnamed immutable field | spec                                          | Forbidden: updates to statefulset spec for fields other than
+          """)
+  void somethingElseMayHaveCaused(String name, String field, String message) {
+    assertThat(sent.explain(new ApiAnswer.Cause("FieldValueInvalid", field, message))).isFalse();
+  }
+}
