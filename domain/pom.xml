@@ -43,4 +43,104 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Runs the mutation test instead of the normal tests; see bootstrap/docs/development/testing.md. -->
+      <id>mutation</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>mutation-jdk</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>[25,)</version>
+                      <message>PIT ignores toolchains and runs the tests on Maven's own JDK. Set JAVA_HOME to JDK 25.</message>
+                    </requireJavaVersion>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <!-- The property of the same name would skip PIT too. -->
+              <skipTests>true</skipTests>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>${pitest.version}</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>${pitest-junit5.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <phase>test</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <!-- To add a class, list it here and its tests below. The final * includes nested classes. -->
+              <targetClasses>
+                <class>io.acko.domain.breaker.*</class>
+                <class>io.acko.domain.failure.*</class>
+                <class>io.acko.domain.observation.PodAdmission*</class>
+                <class>io.acko.domain.policy.preflight.SuccessorCheck*</class>
+                <class>io.acko.domain.policy.resources.RepairPolicy*</class>
+                <class>io.acko.domain.reconcile.OutcomeEvaluator*</class>
+              </targetClasses>
+              <targetTests>
+                <test>io.acko.domain.breaker.*</test>
+                <test>io.acko.domain.failure.*</test>
+                <test>io.acko.domain.observation.PodAdmissionTest</test>
+                <test>io.acko.domain.policy.preflight.SuccessorCheckTest</test>
+                <test>io.acko.domain.policy.resources.RepairPolicyTest</test>
+                <test>io.acko.domain.reconcile.OutcomeEvaluatorRulesTest</test>
+              </targetTests>
+              <excludedTestClasses>
+                <!-- The score must not depend on random inputs. -->
+                <test>*PropertiesTest</test>
+              </excludedTestClasses>
+              <excludedGroups>
+                <group>full</group>
+                <group>nightly</group>
+              </excludedGroups>
+              <mutationThreshold>90</mutationThreshold>
+              <!-- Surefire's options reserve 1 GB for each JVM and run tests concurrently, which mixes up their coverage. -->
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <jvmArgs>
+                <arg>-XX:TieredStopAtLevel=1</arg>
+                <arg>-XX:+UseSerialGC</arg>
+                <arg>-Xmx512m</arg>
+              </jvmArgs>
+              <threads>2</threads>
+              <!-- In milliseconds. A timeout counts as a killed mutant, so a busy machine must not cause one. -->
+              <timeoutConstant>30000</timeoutConstant>
+              <outputFormats>
+                <format>HTML</format>
+                <format>CSV</format>
+              </outputFormats>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

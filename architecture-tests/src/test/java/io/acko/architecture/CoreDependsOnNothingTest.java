@@ -200,6 +200,8 @@ class CoreDependsOnNothingTest {
     assertThat(pom)
         .contains("<id>default-compile</id>")
         .containsPattern("<arg>--limit-modules</arg>(<!--.*?-->)?<arg>java\\.base</arg>");
-    assertThat(pom).doesNotContain("<scope>compile</scope>", "<dependencies>");
+    // The dependencies of a Maven plugin are not on the class path of the domain.
+    assertThat(pom.replaceAll("<plugin>.*?</plugin>", ""))
+        .doesNotContain("<scope>compile</scope>", "<dependencies>");
   }
 }
