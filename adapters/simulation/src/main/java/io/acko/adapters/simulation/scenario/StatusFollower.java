@@ -1,7 +1,5 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.aerospike.server.Server;
-import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.NodeCapacity;
 import io.acko.domain.json.JsonObject;
@@ -38,13 +36,13 @@ final class StatusFollower {
       Pattern.compile("deleted records return.*set evict-used-pct to (\\d+)");
 
   private final SimulationEnvironment env;
+  private final DiskHistory disks;
   private String previous = "";
   private int ignorablePods;
-  private boolean wasAtThreshold;
-  private long largestRecordBytes;
 
   StatusFollower(SimulationEnvironment env) {
     this.env = env;
+    this.disks = new DiskHistory(env.aerospike().mesh());
   }
 
   /** Reads the status until the cluster is deleted. */
@@ -79,10 +77,12 @@ final class StatusFollower {
    * sends that command to one ready pod. Also sets the {@link #advisedThreshold} in the spec.
    */
   void runInfoCommands() {
-    wasAtThreshold |=
-        env.aerospike().mesh().running().stream().anyMatch(StatusFollower::isAtThreshold)
-            || advisedInfoCommand().filter(text -> text.startsWith("eviction-reset")).isPresent();
-    largestRecordBytes = Math.max(largestRecordBytes, recordBytes());
+    env.operator().addListener(disks);
+    env.aerospike().mesh().listen(disks);
+    followCapacityAdvice();
+  }
+
+  private void followCapacityAdvice() {
     advisedThreshold().ifPresent(this::setThreshold);
     advisedInfoCommand()
         .ifPresent(
@@ -91,41 +91,29 @@ final class StatusFollower {
                     .filter(pod -> pod.pod().ready())
                     .findFirst()
                     .ifPresent(pod -> env.aerospike().info(pod.key(), command)));
-    env.engine().after(READ_INTERVAL, this::runInfoCommands);
-  }
-
-  private static boolean isAtThreshold(Server server) {
-    return server.namespaces().stream()
-        .anyMatch(
-            data -> {
-              long threshold = server.setting(data.namespace(), "storage-engine.evict-used-pct");
-              return threshold > 0 && StorageUsage.of(server, data).usedShare() >= threshold;
-            });
+    env.engine().after(READ_INTERVAL, this::followCapacityAdvice);
   }
 
   /**
    * Returns the value of {@code evict-used-pct} (the threshold for record eviction) that the status
-   * advises. The simulated user follows this advice only in the two cases in which it is justified:
-   *
-   * <ul>
-   *   <li>A disk was once filled to the threshold, and still holds the records that were removed
-   *       since.
-   *   <li>The run has made all records small, so the servers report the same figures as after a
-   *       large truncation.
-   * </ul>
+   * advises. The simulated user follows this advice only if the {@link DiskHistory} justifies it. A
+   * needless wait therefore never ends, and fails the run.
    */
   private Optional<Long> advisedThreshold() {
-    if (!wasAtThreshold && recordBytes() >= largestRecordBytes) {
-      return Optional.empty();
-    }
-    return blocked().flatMap(blocked -> find(THRESHOLD, blocked.message())).map(Long::parseLong);
+    return blocked()
+        .flatMap(blocked -> find(THRESHOLD, blocked.message()))
+        .filter(_ -> disks.mayReachThreshold(desiredThreshold()))
+        .map(Long::parseLong);
   }
 
-  private long recordBytes() {
-    return env.aerospike().mesh().running().stream()
-        .mapToLong(Server::recordBytes)
-        .max()
-        .orElse(largestRecordBytes);
+  private long desiredThreshold() {
+    return env.user()
+        .spec()
+        .build()
+        .objects("aerospikeConfig", "namespaces")
+        .flatMap(namespace -> namespace.map("storage-engine").integer("evict-used-pct").stream())
+        .findFirst()
+        .orElse(0);
   }
 
   private void setThreshold(long percent) {
