@@ -98,6 +98,16 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
         .anyMatch(variable -> variable.text("name").equals(Optional.of(MigrationAgent.VARIABLE)));
   }
 
+  /** Returns the service port that the pod declares, on which the operator queries the server. */
+  int port() {
+    return server().stream()
+        .flatMap(container -> container.objects("ports"))
+        .filter(port -> port.has("name", "service"))
+        .flatMap(port -> port.integer("containerPort").stream())
+        .findFirst()
+        .orElse(SERVICE_PORT);
+  }
+
   private Optional<JsonObject> server() {
     return pod.spec().list("containers").maps().stream()
         .filter(one -> one.text("name").filter("aerospike-server"::equals).isPresent())

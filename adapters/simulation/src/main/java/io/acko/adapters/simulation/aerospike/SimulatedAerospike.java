@@ -185,6 +185,17 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     return process(pod).map(Running::server);
   }
 
+  /**
+   * Returns whether the pod's server listens on another port than the pod declares. This happens if
+   * the service port is edited between the creation of the pod and the start of its server.
+   */
+  public boolean listensOnAnotherPort(StoredObject pod) {
+    return server(pod.key())
+        .filter(Server::isOpen)
+        .filter(server -> server.startParameters().port() != new ServerPodSpec(store, pod).port())
+        .isPresent();
+  }
+
   private Optional<Running> process(ObjectKey pod) {
     mesh.advance(now());
     return store.get(pod).map(found -> running.get(found.uid().text()));

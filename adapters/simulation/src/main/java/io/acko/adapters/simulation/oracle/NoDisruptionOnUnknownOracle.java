@@ -1,12 +1,15 @@
 package io.acko.adapters.simulation.oracle;
 
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
+import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.failure.Reading;
-import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.WriteStep;
@@ -14,6 +17,7 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.LifecycleSettings;
 import io.acko.domain.spec.Uid;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -33,13 +37,18 @@ import java.util.stream.Stream;
  *   <li>All other nodes report a cluster without that pod.
  *   <li>The pod is the only Aerospike node, its Kubernetes node is unreachable, and the user has
  *       allowed the data loss.
- *   <li>The pod is being replaced, and {@linkplain #listensOnAnotherPort can never respond}.
+ *   <li>The pod is being replaced, and {@linkplain #membersOnAnotherPort can never respond}.
  * </ul>
  */
 public final class NoDisruptionOnUnknownOracle implements Oracle {
+  private final ObjectStore store;
+  private final SimulatedAerospike aerospike;
   private final OracleViolations violations;
   private final Map<ClusterKey, SortedMap<String, Reading<AerospikeNodeInfo>>> answers =
       new TreeMap<>();
+
+  /** The result of {@link #membersOnAnotherPort} at the operator's last query. */
+  private List<Uid> onAnotherPort = List.of();
 
   /** The UIDs of the pods whose Kubernetes node has been unreachable. */
   private final Set<String> lostPods = new TreeSet<>();
@@ -57,7 +66,10 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
   /** The UIDs of the scheduled pods. If no pod is scheduled, there is no server to query. */
   private final Set<String> scheduled = new TreeSet<>();
 
-  public NoDisruptionOnUnknownOracle(OracleViolations violations) {
+  public NoDisruptionOnUnknownOracle(
+      ObjectStore store, SimulatedAerospike aerospike, OracleViolations violations) {
+    this.store = store;
+    this.aerospike = aerospike;
     this.violations = violations;
   }
 
@@ -94,6 +106,7 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
   public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
     if (response instanceof IoResponse.NodesRead(var nodes)) {
       answers.put(key, nodes);
+      onAnotherPort = membersOnAnotherPort();
     }
     if (call instanceof IoRequest.Write(var owner, WriteStep step)
         && stopsPod(step)
@@ -105,7 +118,7 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
         if (nodes.keySet().equals(Set.of(restart.pod())) && isLostWithOverride(restart, owner)) {
           return;
         }
-        if (hasLeft(restart.pod(), nodes) || listensOnAnotherPort(restart.pod(), nodes)) {
+        if (hasLeft(restart.pod(), nodes) || onAnotherPort.contains(restart.precondition().uid())) {
           nodes.remove(restart.pod());
         }
       } else if (step instanceof WriteStep.Scale scale
@@ -156,22 +169,17 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
   }
 
   /**
-   * If the service port is edited between the creation of a pod and the start of its server, the
-   * server joins but refuses connections on the pod's port. Only replacing the pod fixes the port.
-   * The other nodes must then report a complete cluster without migrations.
+   * Returns the pods whose servers have joined, but listen on another port than the pod declares.
+   * Such a server can never respond, and only replacing the pod fixes the port. The pod counts only
+   * while all servers form one cluster without migrations.
    */
-  private static boolean listensOnAnotherPort(
-      String pod, SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
-    return nodes.size() > 1
-        && new Reading.Unknown<AerospikeNodeInfo>(AerospikeEndpoint.CONNECTION_REFUSED)
-            .equals(nodes.get(pod))
-        && nodes.entrySet().stream()
-            .filter(other -> !other.getKey().equals(pod))
-            .map(Map.Entry::getValue)
-            .allMatch(
-                other ->
-                    other.flatMap(node -> node.membership().size()).is(nodes.size())
-                        && other.flatMap(node -> node.migrations().partitionsRemaining()).is(0L));
+  private List<Uid> membersOnAnotherPort() {
+    List<Server> servers = aerospike.mesh().running();
+    return store.list(Kinds.POD).stream()
+        .filter(aerospike::listensOnAnotherPort)
+        .filter(_ -> servers.stream().allMatch(server -> server.isStableMemberOf(servers.size())))
+        .map(StoredObject::uid)
+        .toList();
   }
 
   private void evaluate(WriteStep step, SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {

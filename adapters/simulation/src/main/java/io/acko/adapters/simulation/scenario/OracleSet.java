@@ -141,7 +141,7 @@ public final class OracleSet {
         new ApiBudgetOracle(
             engine, env.operator().clock(), env.kubernetes(), delayedWrite, views, violations),
         new ConfirmationOracle(engine, store, env.operator().clock(), delayedWrite, violations),
-        new NoDisruptionOnUnknownOracle(violations),
+        new NoDisruptionOnUnknownOracle(store, env.aerospike(), violations),
         new StatusAccuracyOracle(store, views, violations),
         new PdbOracle(store, violations),
         new SchedulableChangeOracle(store, violations),
