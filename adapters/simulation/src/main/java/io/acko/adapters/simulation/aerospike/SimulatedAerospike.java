@@ -63,6 +63,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   private Function<StoredObject, Duration> queue = _ -> Duration.ZERO;
   private Function<String, HostEnvironment> setHosts = _ -> HostEnvironment.GOOD;
+  private long delayedQueries;
 
   /** A running server and its info handler. */
   private record Running(ObjectKey pod, Server server, InfoHandler handler) {}
@@ -93,6 +94,11 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   /** Sets how long requests to each pod's server are queued. */
   public void queue(Function<StoredObject, Duration> waiting) {
     queue = waiting;
+  }
+
+  /** Returns how many queries {@link #mute} and {@link #queue} have delayed or left unanswered. */
+  public long delayedQueries() {
+    return delayedQueries;
   }
 
   /** Sets the host properties by Kubernetes node name. */
@@ -369,6 +375,9 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     }
     Running asked = running.get(pod.get().uid().text());
     Duration waits = queue.apply(pod.get());
+    if (waits.isPositive()) {
+      delayedQueries++;
+    }
     return asked == null || waits.compareTo(within) > 0
         ? new Reading.Unknown<>("no answer within " + within)
         : new Reading.Known<>(command -> asked.handler().answerLate(command, now(), waits));

@@ -33,6 +33,10 @@ final class AdmissionChain {
     restrictions.sort(Comparator.comparing(Restriction::type));
   }
 
+  boolean hasRestrictions() {
+    return !restrictions.isEmpty();
+  }
+
   void lift(Restriction restriction) {
     restrictions.remove(restriction);
   }

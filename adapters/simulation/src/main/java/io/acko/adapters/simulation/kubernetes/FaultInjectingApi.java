@@ -11,6 +11,7 @@ public final class FaultInjectingApi {
   private final List<FaultSource> sources = new ArrayList<>();
   private final List<Observer> observers = new ArrayList<>();
   private long calls;
+  private long injectedFaults;
 
   FaultInjectingApi(ObjectStore store) {
     this.store = store;
@@ -35,12 +36,17 @@ public final class FaultInjectingApi {
     return calls;
   }
 
+  /** Returns the number of reads and writes into which a fault was injected. */
+  public long injectedFaults() {
+    return injectedFaults;
+  }
+
   /** Returns the injected error for an uncached read, if any. */
   public Optional<WriteResponse> failedRead() {
-    return sources.stream()
-        .flatMap(source -> source.readFault().stream())
-        .map(ApiFault::response)
-        .findFirst();
+    Optional<ApiFault> fault =
+        sources.stream().flatMap(source -> source.readFault().stream()).findFirst();
+    fault.ifPresent(_ -> injectedFaults++);
+    return fault.map(ApiFault::response);
   }
 
   /** Performs a write without preconditions, unless a fault prevents it. */
@@ -55,6 +61,7 @@ public final class FaultInjectingApi {
     observers.forEach(observer -> observer.onRequest(verb, key, expected));
     Optional<ApiFault> fault =
         sources.stream().flatMap(source -> source.fault(verb, key).stream()).findFirst();
+    fault.ifPresent(_ -> injectedFaults++);
     Optional<WriteResponse> actual =
         fault.map(ApiFault::applied).orElse(true) ? Optional.of(effect.get()) : Optional.empty();
     WriteResponse response = fault.map(ApiFault::response).or(() -> actual).orElseThrow();

@@ -45,6 +45,11 @@ public final class ObjectStore {
     admission.lift(restriction);
   }
 
+  /** Returns whether any restriction is imposed. */
+  public boolean hasRestrictions() {
+    return admission.hasRestrictions();
+  }
+
   /** Adds a mutating webhook. It runs after fields are assigned to managers, before validation. */
   public void mutate(BiFunction<ObjectKey, JsonObject, JsonObject> mutation) {
     admission.addMutation(mutation);

@@ -194,11 +194,15 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   }
 
   private void whenResumed(Runnable action) {
-    if (alive && engine.now().isBefore(pausedUntil)) {
+    if (alive && isPaused()) {
       engine.at(pausedUntil, () -> whenResumed(action));
     } else if (alive) {
       action.run();
     }
+  }
+
+  boolean isPaused() {
+    return engine.now().isBefore(pausedUntil);
   }
 
   void pauseFor(Duration length) {

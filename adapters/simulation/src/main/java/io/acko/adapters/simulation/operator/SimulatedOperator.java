@@ -35,6 +35,7 @@ public final class SimulatedOperator {
   private final List<Module> overrides = new ArrayList<>();
   private Supplier<Duration> slowness = () -> Duration.ZERO;
   private long writesBegun;
+  private long injectedDelays;
   private String version = "simulated";
 
   public SimulatedOperator(
@@ -154,6 +155,16 @@ public final class SimulatedOperator {
     instance.ifPresent(one -> one.pauseFor(length));
   }
 
+  /** Returns whether a process runs, is not paused, and holds the lease. */
+  public boolean canWork() {
+    return lease.isLeader() && instance.filter(one -> !one.isPaused()).isPresent();
+  }
+
+  /** Returns how often {@link #slowDownBy} has delayed a request or a response. */
+  public long injectedDelays() {
+    return injectedDelays;
+  }
+
   /**
    * Pauses the process for so long that a new leader takes over. When the old process resumes, it
    * sends its pending writes and exits.
@@ -197,7 +208,11 @@ public final class SimulatedOperator {
   }
 
   Duration slowness() {
-    return slowness.get();
+    Duration delay = slowness.get();
+    if (delay.isPositive()) {
+      injectedDelays++;
+    }
+    return delay;
   }
 
   SimulationEngine engine() {

@@ -10,6 +10,7 @@ import io.acko.adapters.simulation.aerospike.server.ServerStartParameters;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
@@ -78,13 +79,13 @@ public final class HolderTracker implements Oracle, MeshListener {
 
   public HolderTracker(
       SimulationEngine engine,
-      ObjectStore store,
+      SimulatedKubernetes kubernetes,
       SimulatedAerospike aerospike,
       SimulatedOperator operator) {
     this.engine = engine;
-    this.store = store;
+    this.store = kubernetes.store();
     this.aerospike = aerospike;
-    this.reaction = new OperatorReaction(engine, aerospike.mesh());
+    this.reaction = new OperatorReaction(engine, kubernetes, aerospike, operator);
     operator.addListener(reaction);
     engine.afterEachEvent(this::sampleIfDue);
   }
@@ -221,6 +222,7 @@ public final class HolderTracker implements Oracle, MeshListener {
       return;
     }
     nextSample = engine.now().plus(INTERVAL);
+    reaction.checkDeadline();
     updatePolicy();
 
     List<Server> running = aerospike.mesh().running();

@@ -100,7 +100,8 @@ public final class OracleSet {
             new TemporarySettingsOracle(
                 env.aerospike().mesh(), env.aerospike()::maxHold, violations));
     exemptions = add(env, new ExemptionOracle(engine, violations));
-    holders = add(env, new HolderTracker(engine, store, env.aerospike(), env.operator()));
+    holders =
+        add(env, new HolderTracker(engine, env.kubernetes(), env.aerospike(), env.operator()));
     List<Oracle> oracles =
         ofCluster ? createOracles(env) : List.of(new NoExceptionOracle(violations));
     oracles.forEach(oracle -> add(env, oracle));
