@@ -98,9 +98,27 @@ final class SoakRun {
         PodHistory pods = new PodHistory(cluster.databasePods())) {
       workload.load();
       Instant end = Instant.now().plus(duration);
-      do {
-        playStep(workload, pods);
-      } while (Instant.now().isBefore(end));
+      try {
+        do {
+          playStep(workload, pods);
+        } while (Instant.now().isBefore(end));
+      } catch (RuntimeException failure) {
+        auditAfter(failure, workload);
+        throw failure;
+      }
+    }
+  }
+
+  /**
+   * A loss can keep the cluster from becoming stable, so that the step fails before its audit.
+   * Deleted records are not checked here, because the step has not yet excused any of them.
+   */
+  private void auditAfter(RuntimeException failure, SoakWorkload workload) {
+    try {
+      requireNone(
+          history.audit(workload.readAll()).notKept(), "writes are missing after a failed step");
+    } catch (RuntimeException unreadable) {
+      failure.addSuppressed(unreadable);
     }
   }
 

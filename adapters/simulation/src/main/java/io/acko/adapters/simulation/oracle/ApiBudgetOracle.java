@@ -118,6 +118,11 @@ public final class ApiBudgetOracle implements Oracle {
   }
 
   @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
+  @Override
   public void changed(StoreChange change) {
     changed = change.isOf(Kinds.EVENT) ? changed : engine.now();
     if (change.isOf(Kinds.POD)) {

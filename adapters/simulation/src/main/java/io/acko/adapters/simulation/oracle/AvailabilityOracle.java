@@ -66,6 +66,12 @@ public final class AvailabilityOracle implements Oracle {
     this.violations = violations;
   }
 
+  /** While another node is away or migrating, the pod may have the last replica of a record. */
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   @Override
   public void onReconcileStart(ClusterKey key) {
     asked.remove(key);

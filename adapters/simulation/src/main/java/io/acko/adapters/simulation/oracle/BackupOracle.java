@@ -81,6 +81,11 @@ public final class BackupOracle implements Oracle {
     this.violations = violations;
   }
 
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   /** Returns the backups of the cluster's Jobs that are in the store, oldest first. */
   public List<String> stored() {
     return List.copyOf(stored);

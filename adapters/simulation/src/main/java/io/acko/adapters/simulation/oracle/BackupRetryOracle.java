@@ -58,6 +58,12 @@ public final class BackupRetryOracle implements Oracle {
     this.violations = violations;
   }
 
+  /** A restore that runs again can overwrite newer writes, or bring deleted records back. */
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   @Override
   public void changed(StoreChange change) {
     StoredObject after = change.after();

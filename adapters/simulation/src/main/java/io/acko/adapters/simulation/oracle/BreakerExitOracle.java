@@ -53,6 +53,11 @@ public final class BreakerExitOracle implements Oracle {
   }
 
   @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
+  @Override
   public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
     ReconcileReport report = end.report();
     report

@@ -80,6 +80,12 @@ public final class ConfirmationOracle implements Oracle {
     this.observedAt = engine.now();
   }
 
+  /** A single observation can miss that the node with the other replica has just stopped. */
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   @Override
   public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
     // Without Aerospike nodes to query, the Kubernetes read is the only observation.

@@ -73,6 +73,12 @@ public final class ConsentOracle implements Oracle, MeshListener {
     this.violations = violations;
   }
 
+  /** A needless request for consent only delays a change. */
+  @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
   @Override
   public void full(Server server, StorageUsage usage) {
     wasFull = true;

@@ -24,6 +24,11 @@ public final class ConvergenceOracle implements Oracle {
     this.violations = violations;
   }
 
+  @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
   /**
    * Accepts a PDB that allows fewer pod evictions than desired, if the servers have no room for
    * more.

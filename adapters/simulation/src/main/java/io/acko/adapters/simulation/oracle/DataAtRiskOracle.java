@@ -68,6 +68,11 @@ public final class DataAtRiskOracle implements Oracle {
   }
 
   @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
+  @Override
   public void onReconcileStart(ClusterKey key) {
     atReconcileStart =
         store.list(Kinds.POD).stream()

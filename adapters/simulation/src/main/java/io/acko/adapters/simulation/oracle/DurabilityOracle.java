@@ -14,6 +14,11 @@ public final class DurabilityOracle implements Oracle {
     this.violations = violations;
   }
 
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   /** Reads back all acknowledged records. */
   public void requireAll() {
     List<AuditResult> missing =

@@ -83,6 +83,11 @@ public final class EventDedupOracle implements Oracle {
   }
 
   @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
+  @Override
   public void changed(StoreChange change) {
     if (!change.isOf(Kinds.EVENT)) {
       state++;

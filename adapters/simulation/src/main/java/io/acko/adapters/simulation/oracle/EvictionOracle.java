@@ -20,6 +20,11 @@ public final class EvictionOracle implements Oracle {
   }
 
   @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
+  @Override
   public void changed(StoreChange change) {
     if (change.by() != StoreWriter.DRAIN
         || !change.isOf(Kinds.POD)

@@ -39,6 +39,12 @@ public final class ExemptionOracle implements Oracle {
     this.violations = violations;
   }
 
+  /** A violation is a loss that the operator has not reported. */
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   /** Returns how often each exemption was used. */
   public SortedMap<Exemption, Integer> counts() {
     return Collections.unmodifiableSortedMap(counts);

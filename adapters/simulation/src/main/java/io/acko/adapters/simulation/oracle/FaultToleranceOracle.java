@@ -78,6 +78,12 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
     this.violations = violations;
   }
 
+  /** A user who trusts a wrong status may stop the pod that has the last replica. */
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   @Override
   public void onReconcileStart(ClusterKey key) {
     reconcileStart = engine.now();

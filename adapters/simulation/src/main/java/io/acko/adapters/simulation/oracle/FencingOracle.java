@@ -20,6 +20,12 @@ public final class FencingOracle implements Oracle {
     this.violations = violations;
   }
 
+  /** A former leader could delete a second pod, or a PVC that is in use again. */
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   @Override
   public void onRequest(FaultInjectingApi.Verb verb, ObjectKey key, WriteCondition expected) {
     boolean scales =

@@ -79,6 +79,11 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
     this.violations = violations;
   }
 
+  @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
   /** Records the sizing of the spec, and allows the warnings that this sizing justifies. */
   public void applied(Sizing sizing) {
     applied = Optional.of(sizing);

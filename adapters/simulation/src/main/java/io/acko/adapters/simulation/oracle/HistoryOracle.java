@@ -92,6 +92,11 @@ public final class HistoryOracle implements Oracle, MeshListener {
     this.consent = new UserConsent(store, client.namespace());
   }
 
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   /** Returns whether any acknowledged write has been lost so far. */
   public boolean hasLostWrites() {
     return lostWrites;

@@ -13,6 +13,11 @@ public final class IdempotenceOracle implements Oracle {
     this.violations = violations;
   }
 
+  @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
   /** Starts or ends the idle period. */
   public void setIdle(boolean now) {
     setIdle = now;

@@ -50,6 +50,11 @@ public final class LastReplicaOracle implements Oracle {
   }
 
   @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
+  @Override
   public void changed(StoreChange change) {
     hibernation.changed(change);
 

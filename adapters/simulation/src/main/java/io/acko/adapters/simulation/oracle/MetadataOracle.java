@@ -40,6 +40,11 @@ public final class MetadataOracle implements Oracle, MeshListener {
     this.violations = violations;
   }
 
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   /** Creates the index and the UDF when the cluster is first complete. */
   @Override
   public void changed(StoreChange change) {

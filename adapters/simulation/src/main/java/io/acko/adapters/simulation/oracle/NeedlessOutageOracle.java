@@ -46,6 +46,12 @@ public final class NeedlessOutageOracle implements Oracle, MeshListener {
     tracker.afterEachSample(this::check);
   }
 
+  /** The servers refuse clients, but keep their records. */
+  @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
   @Override
   public void failed(Server server) {
     markDisturbance();

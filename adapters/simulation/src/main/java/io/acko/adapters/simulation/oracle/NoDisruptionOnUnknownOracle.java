@@ -73,6 +73,12 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
     this.violations = violations;
   }
 
+  /** The node whose state is unknown may lack the other replica of a record. */
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   @Override
   public void changed(StoreChange change) {
     if (change.isOf(Kinds.CLUSTER)) {

@@ -12,6 +12,11 @@ public final class NoExceptionOracle implements Oracle {
   }
 
   @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
+  @Override
   public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
     if (end.report().isInternalError()) {
       violations.report(this, key + ": " + end.report().earlyEndReason());

@@ -23,6 +23,11 @@ public final class NoFalseAlarmOracle implements Oracle {
     this.violations = violations;
   }
 
+  @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
   /** Accepts the problems and events with this reason, because the run has given cause for them. */
   public void expect(String reason) {
     justified.add(reason);

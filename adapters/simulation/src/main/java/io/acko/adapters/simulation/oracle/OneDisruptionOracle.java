@@ -64,6 +64,12 @@ public final class OneDisruptionOracle implements Oracle {
     this.violations = violations;
   }
 
+  /** The pods that are down together may hold all replicas of a record. */
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   @Override
   public void changed(StoreChange change) {
     hibernation.changed(change);

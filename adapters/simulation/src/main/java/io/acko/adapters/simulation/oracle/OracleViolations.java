@@ -21,7 +21,9 @@ public final class OracleViolations {
   public void report(Oracle oracle, String message) {
     if (all.stream().filter(one -> one.oracle().equals(oracle.name())).count() < MAX_PER_ORACLE) {
       engine.addTrace("oracle", oracle.name(), message);
-      all.add(new OracleViolation(oracle.name(), engine.clock().elapsed(), message));
+      all.add(
+          new OracleViolation(
+              oracle.name(), oracle.reportsDataLoss(), engine.clock().elapsed(), message));
     }
   }
 

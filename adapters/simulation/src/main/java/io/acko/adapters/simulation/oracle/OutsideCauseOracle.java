@@ -35,6 +35,11 @@ public final class OutsideCauseOracle implements Oracle {
   }
 
   @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
+  @Override
   public void changed(StoreChange change) {
     if (change.isOf(Kinds.CLUSTER)
         && change.after().clusterStatus().breaker().state() instanceof BreakerOpenState open

@@ -28,6 +28,12 @@ public final class OwnershipOracle implements Oracle {
     this.violations = violations;
   }
 
+  /** The object that the operator has deleted may be the PVC of another cluster. */
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   @Override
   public void changed(StoreChange change) {
     if (change.isOf(Kinds.CLUSTER)) {

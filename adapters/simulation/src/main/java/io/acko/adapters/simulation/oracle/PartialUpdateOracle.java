@@ -84,6 +84,11 @@ public final class PartialUpdateOracle implements Oracle, MeshListener {
     tracker.afterEachSample(this::updateReportDue);
   }
 
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   /** Returns how many accounts updates have destroyed, with or without an exemption. */
   public int destroyed() {
     return destroyed;

@@ -32,6 +32,12 @@ public final class PdbOracle implements Oracle {
     this.violations = violations;
   }
 
+  /** A pod eviction during migrations can remove the last replica of a record. */
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   @Override
   public void onReconcileStart(ClusterKey key) {
     apiFailed = false;

@@ -74,6 +74,11 @@ public final class PermanentFailureOracle implements Oracle {
   }
 
   @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
+  @Override
   public void onReconcileStart(ClusterKey key) {
     settingsAtBeginning = clock.changeCount();
   }

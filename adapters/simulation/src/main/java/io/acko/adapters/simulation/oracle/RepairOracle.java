@@ -37,6 +37,12 @@ public final class RepairOracle implements Oracle {
     this.violations = violations;
   }
 
+  /** The spec that has never served may be one that waits for consent to a data loss. */
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   @Override
   public void changed(StoreChange change) {
     if (!change.isOfDatabasePod()) {

@@ -38,6 +38,12 @@ public final class ResumeOracle implements Oracle {
     this.violations = violations;
   }
 
+  /** A server that resumes with other storage settings may not find its records. */
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   @Override
   public void changed(StoreChange change) {
     if (change.isOf(Kinds.CLUSTER)) {

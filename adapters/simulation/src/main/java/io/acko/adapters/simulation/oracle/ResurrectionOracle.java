@@ -131,6 +131,11 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
     this.violations = violations;
   }
 
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   /** Records a delete that was acknowledged, or that {@link #tookEffect}. */
   public void deleted(String set, String name) {
     checkIfStable();

@@ -15,6 +15,11 @@ public final class RevertOracle implements Oracle {
     this.violations = violations;
   }
 
+  @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
   /** Records the state before the change, one line per object. */
   public void recordBefore(List<String> endState) {
     before = List.copyOf(endState);

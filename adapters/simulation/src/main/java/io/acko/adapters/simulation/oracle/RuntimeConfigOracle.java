@@ -31,6 +31,11 @@ public final class RuntimeConfigOracle implements Oracle {
     this.violations = violations;
   }
 
+  @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
   public void requireDesiredConfig() {
     for (StoredObject cluster : store.list(Kinds.CLUSTER)) {
       JsonObject config = ExpectedState.spec(cluster).document().map("aerospikeConfig");

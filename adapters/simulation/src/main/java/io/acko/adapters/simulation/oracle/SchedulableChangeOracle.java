@@ -24,6 +24,11 @@ public final class SchedulableChangeOracle implements Oracle {
   }
 
   @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
+  @Override
   public void changed(StoreChange change) {
     if (!change.isOf(Kinds.STATEFUL_SET) || change.by() != StoreWriter.OPERATOR) {
       return;

@@ -28,6 +28,12 @@ public final class ServiceRemainsOracle implements Oracle, MeshListener {
     this.violations = violations;
   }
 
+  /** A record eviction is a loss. */
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   @Override
   public void full(Server server, StorageUsage usage) {
     if (holds.wasHoldCutShort()) {

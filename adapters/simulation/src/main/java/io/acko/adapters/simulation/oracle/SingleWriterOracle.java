@@ -31,6 +31,11 @@ public final class SingleWriterOracle implements Oracle {
   }
 
   @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
+  @Override
   public void changed(StoreChange change) {
     if (!change.isOfDatabasePod()) {
       return;

@@ -71,6 +71,14 @@ public final class StatusAccuracyOracle implements Oracle {
     this.violations = violations;
   }
 
+  /**
+   * {@link DataAtRiskOracle} and {@link FaultToleranceOracle} check what the status says of data.
+   */
+  @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
   @Override
   public void onReconcileStart(ClusterKey key) {
     began.put(key, store.version());

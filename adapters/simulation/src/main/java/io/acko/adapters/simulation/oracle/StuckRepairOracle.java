@@ -55,6 +55,11 @@ public final class StuckRepairOracle implements Oracle {
   }
 
   @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
+  @Override
   public void onCrash() {
     standstill = Optional.empty();
   }

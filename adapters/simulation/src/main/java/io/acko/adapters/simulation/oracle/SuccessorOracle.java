@@ -43,6 +43,11 @@ public final class SuccessorOracle implements Oracle {
   }
 
   @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
+  @Override
   public void onReconcileStart(ClusterKey key) {
     obstructed.clear();
     for (StoredObject cluster : kubernetes.store().list(Kinds.CLUSTER)) {

@@ -88,6 +88,12 @@ public final class TemporarySettingsOracle implements Oracle, MeshListener {
     this.violations = violations;
   }
 
+  /** If a wrong setting costs records, {@link HistoryOracle} reports that. */
+  @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
   /** Returns whether a hold has ended at a deadline that the spec sets. */
   boolean wasHoldCutShort() {
     return deadlineReached;

@@ -97,6 +97,11 @@ public final class TransientFailureOracle implements Oracle {
   }
 
   @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
+  @Override
   public void onReconcileStart(ClusterKey key) {
     began.put(key, clock.now());
     settings.put(key, clock.changeCount());

@@ -27,6 +27,12 @@ public final class VolumeSizeOracle implements Oracle {
     this.violations = violations;
   }
 
+  /** A file that outgrows its volume makes writes fail, but keeps the stored records. */
+  @Override
+  public boolean reportsDataLoss() {
+    return false;
+  }
+
   @Override
   public void changed(StoreChange change) {
     if (change.isOfDatabasePod()) {

@@ -88,6 +88,11 @@ public final class WipeOracle implements Oracle, MeshListener {
   }
 
   @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
+  @Override
   public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
     if (response instanceof IoResponse.NodesRead(var nodes)) {
       answered.removeAll(nodes.keySet());

@@ -49,6 +49,12 @@ public final class WriteBudgetOracle implements Oracle {
     this.violations = violations;
   }
 
+  /** A violation is the deletion of a PVC or a rack that is in use. */
+  @Override
+  public boolean reportsDataLoss() {
+    return true;
+  }
+
   @Override
   public void onCrash() {
     seen.clear();

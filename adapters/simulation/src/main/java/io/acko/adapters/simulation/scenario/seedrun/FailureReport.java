@@ -1,10 +1,12 @@
 package io.acko.adapters.simulation.scenario.seedrun;
 
+import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.SimulationResult;
 import io.acko.adapters.simulation.scenario.shrink.ScenarioSource;
 import io.acko.adapters.simulation.scenario.shrink.ShrinkReport;
 import io.acko.adapters.simulation.scenario.shrink.Shrinker;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -16,12 +18,16 @@ public final class FailureReport {
 
   private FailureReport() {}
 
-  /** Returns a short report of one failure. */
+  /**
+   * Returns a short report of one failure. The report has room for only a few violations, so it
+   * lists the losses of data first.
+   */
   public static String of(SimulationResult failed) {
     String arguments = failed.profile().text() + " --seed " + failed.seed();
     return String.join(
         "\n",
         failed.violations().stream()
+            .sorted(Comparator.comparing(OracleViolation::dataLoss).reversed())
             .limit(3)
             .map(found -> failed.profile().text() + " " + failed.seed() + ": " + found)
             .collect(Collectors.joining("\n")),

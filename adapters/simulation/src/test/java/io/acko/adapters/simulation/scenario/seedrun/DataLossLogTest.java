@@ -1,40 +1,93 @@
 package io.acko.adapters.simulation.scenario.seedrun;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.acko.adapters.simulation.oracle.OracleViolation;
+import io.acko.adapters.simulation.engine.Seed;
+import io.acko.adapters.simulation.kubernetes.FaultInjectingApi.Verb;
+import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.oracle.ExemptionOracle;
+import io.acko.adapters.simulation.oracle.HolderTracker;
+import io.acko.adapters.simulation.oracle.IdempotenceOracle;
+import io.acko.adapters.simulation.oracle.OracleViolations;
+import io.acko.adapters.simulation.oracle.PartialUpdateOracle;
+import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
+import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
+import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.adapters.simulation.scenario.SimulationResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DataLossLogTest {
-  @Test
-  void notesEveryLossAndNoOtherFailure(@TempDir Path directory) {
-    Path file = directory.resolve("data-loss.txt");
-    DataLossLog log = new DataLossLog(file);
+  private final SimulationEnvironment env = new SimulationEnvironment(new Seed(1), 10);
+  private final OracleViolations violations = new OracleViolations(env.engine());
+  private final Path file;
+  private final DataLossLog log;
 
-    log.check(failed(1, "IdempotenceOracle"));
-    assertThat(file).doesNotExist();
-
-    log.check(failed(2, "IdempotenceOracle", "HistoryOracle"));
-    log.check(failed(3, "BackupOracle"));
-    log.check(failed(4, "WriteBudgetOracle"));
-    assertThat(file).content().contains("--seed 2\n", "--seed 3\n", "--seed 4\n");
+  DataLossLogTest(@TempDir Path directory) {
+    file = directory.resolve("data-loss.txt");
+    log = new DataLossLog(file);
   }
 
-  private static SimulationResult failed(long seed, String... oracles) {
-    List<OracleViolation> violations =
-        Stream.of(oracles).map(oracle -> new OracleViolation(oracle, Duration.ZERO, "")).toList();
+  @Test
+  void notesADestroyedRecordBehindAnyNumberOfOtherViolations() {
+    IntStream.range(0, 10)
+        .forEach(_ -> violations.report(new IdempotenceOracle(violations), "a write"));
+    log.check(failed(1));
+    assertThat(file).doesNotExist();
+
+    violations.report(partialUpdates(), "an update destroyed a record");
+    log.check(failed(2));
+    assertThat(file).content().contains("--seed 2\n", "an update destroyed a record");
+  }
+
+  @Test
+  void notesALossInARunThatThenThrows() {
+    SetupHook losesAndThrows =
+        run ->
+            run.engine()
+                .after(
+                    Duration.ofSeconds(1),
+                    () -> {
+                      // A deletion without preconditions could remove the wrong PVC.
+                      run.kubernetes()
+                          .api()
+                          .write(
+                              Verb.DELETE,
+                              new ObjectKey(Kinds.PVC, "default", "data"),
+                              () -> {
+                                throw new IllegalStateException("broken");
+                              });
+                    });
+
+    assertThatIllegalStateException()
+        .isThrownBy(() -> log.run(Scenario.basic().with(losesAndThrows)));
+
+    assertThat(file).content().contains("FencingOracle");
+  }
+
+  private PartialUpdateOracle partialUpdates() {
+    return new PartialUpdateOracle(
+        env.engine(),
+        env.aerospike().mesh(),
+        "test",
+        new HolderTracker(env.engine(), env.kubernetes(), env.aerospike(), env.operator()),
+        new ExemptionOracle(env.engine(), violations),
+        violations);
+  }
+
+  private SimulationResult failed(long seed) {
     return new SimulationResult(
         seed,
         Profile.SHORT,
-        violations,
+        violations.all(),
         List.of(),
         /* traceHash= */ 0,
         Duration.ZERO,

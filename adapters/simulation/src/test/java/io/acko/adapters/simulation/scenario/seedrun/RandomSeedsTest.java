@@ -51,8 +51,7 @@ class RandomSeedsTest {
 
   private static SimulationResult runAndSometimesReplay(
       Scenario scenario, Queue<String> different) {
-    SimulationResult outcome = Simulation.run(scenario);
-    DataLossLog.OF_THE_BUILD.check(outcome);
+    SimulationResult outcome = DataLossLog.OF_THE_BUILD.run(scenario);
     if (scenario.seed() % REPLAY_PERIOD == 1) {
       SimulationResult again = Simulation.run(scenario.withChoices(outcome.choices()));
       if (again.traceHash() != outcome.traceHash()
