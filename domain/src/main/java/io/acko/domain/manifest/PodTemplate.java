@@ -95,7 +95,8 @@ public record PodTemplate(
         .build();
   }
 
-  private JsonObject podSpec() {
+  /** The pod spec alone, which costs much less than {@link #build} because it needs no hash. */
+  JsonObject podSpec() {
     PodSettings pod = spec.pod();
     ServerConfig config = ServerConfig.of(spec, rack);
     List<String> refilled = NamespaceStorage.refilled(spec, rack, names);

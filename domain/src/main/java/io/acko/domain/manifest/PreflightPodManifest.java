@@ -178,15 +178,22 @@ public final class PreflightPodManifest {
         SchedulingConstraints.applied(owner, rack.id(), security).equals(Optional.of(constraints));
     JsonObject affinity = real.map("affinity").without("podAntiAffinity");
     Manifest fullSize = pod(spec, affinity, annotations, keepsPlacement);
+    // Several sizes often give the same spec. Each pod is built only once, because its hashes cover
+    // all scripts.
+    List<JsonObject> smallSpecs =
+        PreflightSize.ALL.stream()
+            .map(size -> size.applyTo(spec))
+            .distinct()
+            .filter(small -> !small.equals(spec))
+            .toList();
     List<Manifest> pods = new ArrayList<>();
-    for (PreflightSize size : PreflightSize.ALL) {
-      pods.add(pod(size.applyTo(spec), affinity, annotations, keepsPlacement));
+    for (JsonObject small : smallSpecs) {
+      pods.add(pod(small, affinity, annotations, keepsPlacement));
     }
-    pods.removeIf(fullSize::equals);
     // A full-size pod would make an autoscaler add a machine, so it is tried first only if the
     // placement or the resources change.
     pods.add(keepsPlacement && keepsResources(real) ? pods.size() : 0, fullSize);
-    return new PreflightPods(fullSize, pods.stream().distinct().toList());
+    return new PreflightPods(fullSize, pods);
   }
 
   /**
@@ -204,7 +211,7 @@ public final class PreflightPodManifest {
                         one ->
                             new PodTemplate(
                                 owner.names(), applied, one, Optional.empty(), security)))
-        .filter(template -> resources(template.build().map("spec")).equals(resources(real)))
+        .filter(template -> resources(template.podSpec()).equals(resources(real)))
         .isPresent();
   }
 

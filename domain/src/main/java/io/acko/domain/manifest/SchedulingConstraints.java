@@ -62,7 +62,7 @@ public record SchedulingConstraints(
   /** Returns the constraints that a valid spec gives the pods of a rack. */
   public static SchedulingConstraints of(
       ObjectNames names, ClusterSpec spec, Rack rack, DefaultSecurityContext security) {
-    return read(new PodTemplate(names, spec, rack, Optional.empty(), security).build().map("spec"));
+    return read(new PodTemplate(names, spec, rack, Optional.empty(), security).podSpec());
   }
 
   /**

@@ -72,7 +72,7 @@ final class OutcomeEvaluator {
     Instant now = time.truncatedTo(ChronoUnit.MILLIS);
     ClusterResource resource = decision.observed().resource();
     CircuitBreakerTransition transition = transition(decision, outcomes, now);
-    List<ClusterEvent> events = events(decision, outcomes, transition);
+    List<ClusterEvent> events = events(decision, outcomes, transition, cache);
     WriteRetries retries = retries(decision, outcomes, transition.next(), now);
     if (decision.mode() instanceof ReconcileMode.Deleting(List<WaitReason> waits)
         && !DeletionPolicy.keepsRunning(decision.observed())) {
@@ -343,7 +343,10 @@ final class OutcomeEvaluator {
   }
 
   private static List<ClusterEvent> events(
-      ReconcileDecision decision, List<StepOutcome> outcomes, CircuitBreakerTransition transition) {
+      ReconcileDecision decision,
+      List<StepOutcome> outcomes,
+      CircuitBreakerTransition transition,
+      ComputationCache cache) {
     List<ClusterEvent> events = new ArrayList<>();
     ClusterResource resource = decision.observed().resource();
     String input = decision.breaker().input().text();
@@ -355,7 +358,7 @@ final class OutcomeEvaluator {
         EventFactory.of(decision.plan().inRunOrder(outcomes).get(i), version, decision.observed())
             .ifPresent(events::add);
         EventFactory.preflightSkipped(
-                decision.plan().inRunOrder(outcomes).get(i), decision.observed())
+                decision.plan().inRunOrder(outcomes).get(i), decision.observed(), cache)
             .filter(event -> !events.contains(event))
             .ifPresent(events::add);
       }

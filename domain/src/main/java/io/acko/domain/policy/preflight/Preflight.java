@@ -107,8 +107,8 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
    * Returns why the spec is applied although a preflight has not passed; empty if all preflights
    * have passed.
    */
-  public static Optional<String> skipReason(ObservedCluster observed) {
-    List<Preflight> all = ofUntested(observed, new ComputationCache());
+  public static Optional<String> skipReason(ObservedCluster observed, ComputationCache cache) {
+    List<Preflight> all = ofUntested(observed, cache);
     if (!all.isEmpty() && isBroken(observed, RackTopology.of(observed))) {
       return Optional.of(
           "No server is running, and the change may be what the servers need to start");

@@ -11,6 +11,7 @@ import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ClusterEvent.Severity;
 import io.acko.domain.plan.StatefulSetMutations;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
@@ -178,11 +179,12 @@ public final class EventFactory {
    * Creates a warning if the step writes a change to a StatefulSet although the preflight was
    * skipped. The preflight tests a change in a separate pod before the rollout.
    */
-  public static Optional<ClusterEvent> preflightSkipped(WriteStep step, ObservedCluster observed) {
+  public static Optional<ClusterEvent> preflightSkipped(
+      WriteStep step, ObservedCluster observed, ComputationCache cache) {
     if (!(step instanceof WriteStep.Apply) || step.target().kind() != ObjectKind.STATEFUL_SET) {
       return Optional.empty();
     }
-    return Preflight.skipReason(observed)
+    return Preflight.skipReason(observed, cache)
         .map(
             why ->
                 ClusterEvent.warning(
