@@ -116,7 +116,8 @@ final class SoakRun {
   private void auditAfter(RuntimeException failure, SoakWorkload workload) {
     try {
       requireNone(
-          history.audit(workload.readAll()).notKept(), "writes are missing after a failed step");
+          history.audit(readAll(workload)).notKept(),
+          "writes are missing after a failed step; they may only be on stopped pods");
     } catch (RuntimeException unreadable) {
       failure.addSuppressed(unreadable);
     }
@@ -270,11 +271,14 @@ final class SoakRun {
     return Optional.of(SoakExemption.REFILL_ABANDONED).filter(_ -> abandoned && actions.size() > 1);
   }
 
+  private static Map<String, Read> readAll(SoakWorkload workload) {
+    return await("a read of all records")
+        .ignoreExceptionsInstanceOf(AerospikeException.class)
+        .until(workload::readAll, _ -> true);
+  }
+
   private void audit(SoakWorkload workload) {
-    Map<String, Read> reads =
-        await("a read of all records")
-            .ignoreExceptionsInstanceOf(AerospikeException.class)
-            .until(workload::readAll, _ -> true);
+    Map<String, Read> reads = readAll(workload);
     SoakHistory.Audit audit = history.audit(reads);
     audit.excused().forEach(totals::excuse);
     log("audited %d keys, excused %d deletes".formatted(reads.size(), audit.excused().size()));

@@ -4,8 +4,8 @@ import static io.acko.domain.backup.ScheduledStore.CLUSTER;
 import static io.acko.domain.backup.ScheduledStore.FOREIGN;
 import static io.acko.domain.backup.ScheduledStore.SCHEDULE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.acko.domain.DataLossFile;
 import io.acko.domain.PropertySeed;
 import io.acko.domain.backup.ScheduledStore.Damage;
 import io.acko.domain.backup.job.JobResult;
@@ -30,10 +30,14 @@ class BackupHistoryPropertyTest {
 
   private static void forEachSeed(Consumer<SplittableRandom> property) {
     for (long seed = PropertySeed.VALUE; seed < PropertySeed.VALUE + SEEDS; seed++) {
-      SplittableRandom random = new SplittableRandom(seed);
-      assertThatCode(() -> property.accept(random))
-          .as("-Dproperty.seed=%d", seed)
-          .doesNotThrowAnyException();
+      try {
+        property.accept(new SplittableRandom(seed));
+      } catch (AssertionError | RuntimeException failure) {
+        // These properties guard the last good backup, so a failure must block a release.
+        String replay = "BackupHistoryPropertyTest fails with -Dproperty.seed=" + seed;
+        DataLossFile.add(DataLossFile.OF_THE_BUILD, replay + ": " + failure + "\n");
+        throw new AssertionError(replay, failure);
+      }
     }
   }
 

@@ -19,7 +19,6 @@ import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Runs one scenario while the oracles check their invariants. A run has four phases:
@@ -94,19 +93,6 @@ public final class Simulation implements OperatorListener {
     return new Simulation(scenario, traceKept).runScenario();
   }
 
-  /**
-   * Runs a scenario and passes its result to {@code atEnd}. If the run throws an exception, {@code
-   * atEnd} still receives the result so far, because the violations often precede the exception.
-   */
-  public static SimulationResult run(Scenario scenario, Consumer<SimulationResult> atEnd) {
-    Simulation simulation = new Simulation(scenario, TRACE_KEPT);
-    try {
-      return simulation.runScenario();
-    } finally {
-      atEnd.accept(simulation.outcome());
-    }
-  }
-
   @Override
   public void onReconcileStart(ClusterKey key) {
     reconciles++;
@@ -170,6 +156,7 @@ public final class Simulation implements OperatorListener {
       new ChangeAndRevert(env, oracles)
           .runOccasionally(
               () -> {
+                settle();
                 writes.requireAll();
                 // Some oracles report only at the end, and the two changes can have lost data too.
                 oracles.ended();

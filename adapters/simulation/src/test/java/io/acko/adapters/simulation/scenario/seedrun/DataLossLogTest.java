@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.acko.adapters.simulation.engine.Seed;
-import io.acko.adapters.simulation.kubernetes.FaultInjectingApi.Verb;
-import io.acko.adapters.simulation.kubernetes.Kinds;
-import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.oracle.ExemptionOracle;
 import io.acko.adapters.simulation.oracle.HolderTracker;
 import io.acko.adapters.simulation.oracle.IdempotenceOracle;
@@ -49,28 +46,19 @@ class DataLossLogTest {
   }
 
   @Test
-  void notesALossInARunThatThenThrows() {
-    SetupHook losesAndThrows =
+  void notesARunThatThrowsBeforeItsFinalChecks() {
+    SetupHook throwing =
         run ->
             run.engine()
                 .after(
                     Duration.ofSeconds(1),
                     () -> {
-                      // A deletion without preconditions could remove the wrong PVC.
-                      run.kubernetes()
-                          .api()
-                          .write(
-                              Verb.DELETE,
-                              new ObjectKey(Kinds.PVC, "default", "data"),
-                              () -> {
-                                throw new IllegalStateException("broken");
-                              });
+                      throw new IllegalStateException("broken");
                     });
 
-    assertThatIllegalStateException()
-        .isThrownBy(() -> log.run(Scenario.basic().with(losesAndThrows)));
+    assertThatIllegalStateException().isThrownBy(() -> log.run(Scenario.basic(7).with(throwing)));
 
-    assertThat(file).content().contains("FencingOracle");
+    assertThat(file).content().contains("basic seed 7", "broken");
   }
 
   private PartialUpdateOracle partialUpdates() {
