@@ -70,17 +70,17 @@
     <!-- The profile "coverage" puts its agent here. -->
     <argLine/>
     <!-- The optimizing JIT compiler costs a short-lived JVM more CPU time than it saves. -->
-    <test.jvmArgs>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED</test.jvmArgs>
+    <short-lived.jvmArgs>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED</short-lived.jvmArgs>
+    <test.jvmArgs>${short-lived.jvmArgs}</test.jvmArgs>
     <!-- For tests that share no state and use no real time. Running the classes concurrently in one JVM
          uses every core and compiles the code only once. -->
     <junit.concurrency>-Djunit.jupiter.execution.parallel.enabled=true -Djunit.jupiter.execution.parallel.mode.classes.default=concurrent</junit.concurrency>
-    <!-- The tests of the domain and the simulation gain from the C2 compiler only in the longer tiers. With less inlining
-         it needs half the CPU time, and the code is as fast. Without it, the code cache would default to 48 MB. -->
-    <concurrent.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</concurrent.jit>
+    <!-- The tests of the domain and the simulation run long enough to gain from the C2 compiler. With less inlining
+         it needs half the CPU time, and the code is as fast. -->
     <optimizing.jit>-XX:FreqInlineSize=50 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=500 -XX:LoopUnrollLimit=0</optimizing.jit>
     <!-- They allocate many short-lived objects: a large young generation keeps collections rare, and huge pages (Linux only)
          speed up allocation. -->
-    <concurrent.jvmArgs>${concurrent.jit} -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms1g -Xmx1g -Xmn400m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED ${junit.concurrency}</concurrent.jvmArgs>
+    <concurrent.jvmArgs>${optimizing.jit} -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms1g -Xmx1g -Xmn400m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED ${junit.concurrency}</concurrent.jvmArgs>
 
     <fabric8.version>8.0.0</fabric8.version>
     <aerospike.version>8.0.0</aerospike.version>
@@ -638,7 +638,6 @@
         <compiler.fork>true</compiler.fork>
         <java.executable>java</java.executable>
         <control-plane.forks>4</control-plane.forks>
-        <concurrent.jit>${optimizing.jit}</concurrent.jit>
       </properties>
     </profile>
     <profile>
@@ -655,7 +654,6 @@
         <compiler.fork>true</compiler.fork>
         <java.executable>java</java.executable>
         <control-plane.forks>4</control-plane.forks>
-        <concurrent.jit>${optimizing.jit}</concurrent.jit>
       </properties>
     </profile>
     <profile>

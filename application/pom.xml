@@ -10,6 +10,10 @@
   <name>acko application</name>
   <description>Use cases and ports, without framework dependencies</description>
 
+  <properties>
+    <test.jvmArgs>${short-lived.jvmArgs} ${junit.concurrency}</test.jvmArgs>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.acko</groupId>

@@ -10,6 +10,10 @@
   <name>acko adapter crd</name>
   <description>The acko.io/v1alpha1 CRDs and their mapping to the domain model</description>
 
+  <properties>
+    <test.jvmArgs>${short-lived.jvmArgs} ${junit.concurrency}</test.jvmArgs>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.acko</groupId>

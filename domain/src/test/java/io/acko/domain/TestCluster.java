@@ -2,6 +2,7 @@ package io.acko.domain;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.tracking.DisruptionStateTracker;
@@ -369,7 +370,10 @@ public final class TestCluster {
   private List<BackupResource> backups = List.of();
   private ServiceState service = ServiceState.NONE;
   private Instant now = Clusters.NOON;
+
+  /** Keeps the validations and manifests for the whole test, because they are costly to build. */
   private ComputationCache cache = new ComputationCache();
+
   private Optional<ReconcileResult> lastResult = Optional.empty();
 
   private TestCluster(ClusterSpec spec) {
@@ -584,7 +588,7 @@ public final class TestCluster {
     copy.withUnwatched = withUnwatched;
     copy.backups = backups;
     copy.now = now;
-    copy.cache = cache;
+    copy.cache = cache.next();
     return copy;
   }
 
@@ -593,7 +597,7 @@ public final class TestCluster {
     ObservedCluster bare =
         ObservedCluster.of(resource(), new TreeMap<>(objects), List.of(), Map.of());
     List<WriteStep> steps =
-        plan(withPassedPreflights(bare), Clusters.NOON).plan().steps().stream()
+        plan(withPassedPreflights(bare, cache), Clusters.NOON).plan().steps().stream()
             .filter(step -> !isBudgetThatIsThere(step))
             .toList();
     objects = Clusters.after(bare, steps).objects();
@@ -772,9 +776,7 @@ public final class TestCluster {
     return decision;
   }
 
-  /** Reuses the validation and the manifests of the previous plan, as the operator does. */
   private ReconcileDecision plan(ObservedCluster observed, Instant time) {
-    cache = cache.next();
     return PLANNER.plan(observed, time, cache, WriteRetries.NONE);
   }
 
@@ -783,12 +785,16 @@ public final class TestCluster {
     return lastResult.orElseThrow();
   }
 
+  public ComputationCache cache() {
+    return cache;
+  }
+
   public SafetyContext safety() {
     return SafetyContext.of(observed(), operatorState(), now);
   }
 
   public ReconcileContext context() {
-    return new ReconcileContext(observed(), now);
+    return new ReconcileContext(observed(), now, ReconcileDelays.DEFAULT, cache);
   }
 
   /** Returns what the operator observes. */
@@ -823,8 +829,7 @@ public final class TestCluster {
             .withUnwatched(withUnwatched);
     service = view.aerospike().service();
     return withPassedPreflights(
-        GetConfigQuery.of(view).map(some -> view.withSettings(reported(some))).orElse(view),
-        cache.next());
+        GetConfigQuery.of(view).map(some -> view.withSettings(reported(some))).orElse(view), cache);
   }
 
   /** The preflight of a valid spec passes at once, unless a test replaces these pods. */

@@ -20,7 +20,6 @@ import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
-import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
@@ -70,7 +69,7 @@ final class PreflightFixture {
   }
 
   List<Preflight> preflights() {
-    return Preflight.of(observed(), new ComputationCache());
+    return Preflight.of(observed(), cluster.cache());
   }
 
   PreflightFixture withoutPod() {
