@@ -24,11 +24,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # JUnit tag expressions. Each test of the default and the full tier matches exactly one.
-        include:
-          - {part: the default tier, tags: "!full"}
-          - {part: with a control plane, tags: "full & control-plane"}
-          - {part: crashes and packages, tags: "full & !control-plane"}
+        # The parts of .ci/parts that make up the full tier.
+        part: [default, control-plane, slow]
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
@@ -45,8 +42,8 @@ jobs:
       # As root, because the script installs packages and a test runs the image in a mount namespace.
       - name: Run the full profile with all tools
         env:
-          TAGS: ${{ matrix.tags }}
-        run: sudo env PATH="$PATH" JAVA_HOME="$JAVA_HOME" CI=true .ci/run -Dgroups="$TAGS"
+          PART: ${{ matrix.part }}
+        run: sudo env PATH="$PATH" JAVA_HOME="$JAVA_HOME" CI=true .ci/run "$PART"
       - if: failure()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:

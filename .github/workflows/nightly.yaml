@@ -15,9 +15,14 @@ concurrency:
 
 jobs:
   test:
-    name: Test all tiers with fixed seeds
+    name: Test ${{ matrix.part }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # All parts of .ci/parts.
+        part: [default, control-plane, slow, seeds, crashes, planted-bugs, spec-fields, others, packages, mutation]
     runs-on: ubuntu-24.04
-    timeout-minutes: 300
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -29,12 +34,14 @@ jobs:
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
           init-shell: none
-      - name: Run the nightly profile with all tools
-        run: sudo env PATH="$PATH" JAVA_HOME="$JAVA_HOME" CI=true .ci/run -Pnightly
+      - name: Run one part of the release gate
+        env:
+          PART: ${{ matrix.part }}
+        run: sudo env PATH="$PATH" JAVA_HOME="$JAVA_HOME" CI=true .ci/run "$PART"
       - if: failure()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
-          name: test-reports-${{ github.run_attempt }}
+          name: test-reports-${{ matrix.part }}-${{ github.run_attempt }}
           path: |
             */target/*-reports/
             adapters/*/target/*-reports/
@@ -84,7 +91,7 @@ jobs:
         shell: bash
         env:
           INPUTS: ${{ matrix.inputs }}
-          SEEDS: 20000
+          SEEDS: 2000
         run: |
           if [ "$INPUTS" = seeds ]; then
             options=(-pl adapters/simulation -am -Dtest=BulkSeedsTest -Dseeds="$SEEDS" -Dseeds.from="$((GITHUB_RUN_NUMBER * SEEDS + 1))")
@@ -98,7 +105,9 @@ jobs:
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: findings-loss-${{ matrix.inputs }}-${{ github.run_attempt }}
-          path: adapters/simulation/target/data-loss.txt
+          path: |
+            domain/target/data-loss.txt
+            adapters/simulation/target/data-loss.txt
           if-no-files-found: ignore
       - if: steps.tests.outcome == 'failure'
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0

@@ -31,14 +31,17 @@ import org.junit.platform.commons.annotation.Testable;
 
 /**
  * Every test belongs to exactly one tier: the one that its tag names, or else the default one. A
- * test that no build would run belongs to none.
+ * test that no build would run belongs to none. Every test also belongs to exactly one part of the
+ * release gate. Only the end-to-end suite runs in jobs of its own instead.
  */
 @Tag("full")
 class TestTiersTest {
   private static final Set<String> TIER_TAGS = Set.of("full", "nightly");
 
-  /** The tag that selects a CI job, and the IDs in known-faults.md. */
-  private static final Pattern OTHER_TAGS = Pattern.compile("control-plane|[BF]\\d{3}");
+  /** The IDs in known-faults.md. */
+  private static final Pattern FAULT_TAGS = Pattern.compile("[BF]\\d{3}");
+
+  private static final List<GatePart> PARTS = GatePart.all();
 
   /** A test method as it runs in one concrete class. */
   private record TestCase(JavaClass type, JavaMethod method) {
@@ -46,6 +49,7 @@ class TestTiersTest {
     Optional<String> violation() {
       return tagProblem()
           .or(this::reasonItNeverRuns)
+          .or(this::partProblem)
           .map(problem -> type.getName() + "." + method.getName() + " " + problem);
     }
 
@@ -55,7 +59,8 @@ class TestTiersTest {
         return Optional.of("is in two tiers; keep one of the tags full and nightly");
       }
       return tags.stream()
-          .filter(tag -> !TIER_TAGS.contains(tag) && !OTHER_TAGS.matcher(tag).matches())
+          .filter(tag -> !TIER_TAGS.contains(tag) && !FAULT_TAGS.matcher(tag).matches())
+          .filter(tag -> PARTS.stream().noneMatch(part -> part.usesTag(tag)))
           .map(tag -> "has the unknown tag " + tag + "; use full, nightly or none")
           .findFirst();
     }
@@ -80,6 +85,23 @@ class TestTiersTest {
       return name.endsWith("Test")
           ? Optional.empty()
           : Optional.of("never runs; end its class name with Test");
+    }
+
+    private Optional<String> partProblem() {
+      List<GatePart> parts = parts();
+      if (parts.size() != 1) {
+        List<String> names = parts.stream().map(GatePart::name).toList();
+        return Optional.of("is in the parts " + names + " of .ci/parts; tag it for exactly one");
+      }
+      GatePart part = parts.getFirst();
+      return Bytecode.outermost(type).getName().endsWith("IT") && !part.runsIntegrationTests()
+          ? Optional.of("never runs; the part " + part.name() + " stops before packaging")
+          : Optional.empty();
+    }
+
+    List<GatePart> parts() {
+      Set<String> tags = tags();
+      return PARTS.stream().filter(part -> part.selects(tags)).toList();
     }
 
     private Set<String> tags() {
@@ -128,7 +150,7 @@ class TestTiersTest {
   }
 
   @Test
-  void everyTestBelongsToExactlyOneTier() {
+  void everyTestBelongsToExactlyOneTierAndPart() {
     List<TestCase> tests = testCases(Bytecode.tests());
 
     assertThat(tests)
@@ -136,6 +158,28 @@ class TestTiersTest {
         .filteredOn(test -> test.tags().contains("control-plane"))
         .hasSizeGreaterThan(100);
     assertThat(violations(tests)).isEmpty();
+    assertThat(tests.stream().flatMap(test -> test.parts().stream()).distinct())
+        .as("parts that have a test")
+        .containsExactlyInAnyOrderElementsOf(
+            PARTS.stream().filter(part -> !part.tags().isEmpty()).toList());
+  }
+
+  @Test
+  void workflowsRunTheParts() {
+    assertThat(partsOf("nightly.yaml"))
+        .containsExactlyElementsOf(PARTS.stream().map(GatePart::name).toList());
+    assertThat(partsOf("ci.yaml"))
+        .containsExactlyElementsOf(
+            PARTS.stream().filter(GatePart::runsFullTier).map(GatePart::name).toList());
+  }
+
+  private static List<String> partsOf(String workflow) {
+    String text = BuildModule.read(BuildModule.ROOT.resolve(".github/workflows").resolve(workflow));
+    return Pattern.compile("part: \\[(.*)]")
+        .matcher(text)
+        .results()
+        .flatMap(list -> Stream.of(list.group(1).split(", ")))
+        .toList();
   }
 
   @ParameterizedTest
@@ -152,6 +196,9 @@ class TestTiersTest {
           @Nested      | class ATest { class B { @Test void a() {} } }
           class name   | class ACheck extends FullContract {}
           default tier | class AnIT { @Test void a() {} }
+          exactly one  | @Tag("nightly") @Tag("seeds") class ATest { @Tag("crashes") @Test void a() {} }
+          exactly one  | @Tag("seeds") class ATest { @Test void a() {} }
+          packaging    | @Tag("nightly") class AnIT { @Test void a() {} }
           """)
   void detects(String problem, String source, @TempDir Path directory) throws IOException {
     String header =

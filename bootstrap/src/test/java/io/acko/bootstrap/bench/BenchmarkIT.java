@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Asserts the request budgets. Times and sizes are only printed. */
 @ExtendWith(ControlPlaneExtension.class)
 @Tag("nightly")
+@Tag("packages")
 class BenchmarkIT {
   private static final int WRITES_TO_CREATE = 12;
 

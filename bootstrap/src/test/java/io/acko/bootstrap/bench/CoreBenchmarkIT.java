@@ -14,6 +14,7 @@ import org.openjdk.jmh.runner.options.TimeValue;
 
 /** Runs the JMH benchmarks and prints their times. */
 @Tag("nightly")
+@Tag("packages")
 class CoreBenchmarkIT {
   private static final int EACH_WITH_TWO_SIZES = 8;
 

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the two images that the nightly profile builds without a shared cache. */
 @Tag("nightly")
+@Tag("packages")
 class ReproducibleImageIT {
   private static final Path BUILT = Path.of("target", "image");
 

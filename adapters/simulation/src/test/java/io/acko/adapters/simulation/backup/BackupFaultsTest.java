@@ -57,6 +57,7 @@ class BackupFaultsTest {
   @ParameterizedTest
   @EnumSource
   @Tag("nightly")
+  @Tag("crashes")
   void backupSurvivesAFaultAtEveryWrite(Fault fault) {
     assertThat(violations(Workload.BACKUP, fault, NO_BUG)).isEmpty();
   }
@@ -64,6 +65,7 @@ class BackupFaultsTest {
   @ParameterizedTest
   @EnumSource
   @Tag("nightly")
+  @Tag("crashes")
   void restoreSurvivesAFaultAtEveryWrite(Fault fault) {
     assertThat(violations(Workload.RESTORE, fault, NO_BUG)).isEmpty();
   }
@@ -71,6 +73,7 @@ class BackupFaultsTest {
   @ParameterizedTest
   @EnumSource(names = {"DELETE_JOB", "KILL_OPERATOR", "LOSE_RESPONSE"})
   @Tag("nightly")
+  @Tag("crashes")
   void scheduleSurvivesAFaultAtEveryWrite(Fault fault) {
     assertThat(violations(Workload.RETENTION, fault, NO_BUG)).isEmpty();
   }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("nightly")
+@Tag("planted-bugs")
 class ProfileRunnerTest {
   private static final long NOISY = 44;
 

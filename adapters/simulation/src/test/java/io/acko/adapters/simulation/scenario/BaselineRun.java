@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /** A fault-free run that runs with faults are compared with. */
@@ -11,12 +12,18 @@ record BaselineRun(SimulationResult outcome) {
   /** Coprime with the three faults per write, so that a sample has each of them. */
   private static final int SAMPLE_STEP = 13;
 
-  /** Returns the runs of a sweep for the full tier. The nightly tier runs all. */
+  /** Returns the runs of a sweep for the full tier. */
   static List<Scenario> sample(List<Scenario> all) {
-    return IntStream.range(0, all.size())
-        .filter(at -> at % SAMPLE_STEP == 0)
-        .mapToObj(all::get)
-        .toList();
+    return select(all, at -> at % SAMPLE_STEP == 0);
+  }
+
+  /** Returns the other runs of a sweep, which are for the nightly tier. */
+  static List<Scenario> remainder(List<Scenario> all) {
+    return select(all, at -> at % SAMPLE_STEP != 0);
+  }
+
+  private static List<Scenario> select(List<Scenario> all, IntPredicate position) {
+    return IntStream.range(0, all.size()).filter(position).mapToObj(all::get).toList();
   }
 
   static BaselineRun of(Scenario scenario) {

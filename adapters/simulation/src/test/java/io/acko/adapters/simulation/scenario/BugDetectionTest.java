@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks that random seeds detect each injected bug, and report nothing without one. */
 @Tag("nightly")
+@Tag("planted-bugs")
 class BugDetectionTest {
   private static final int MAX_SEEDS = 2_000;
 

@@ -20,8 +20,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongFunction;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -55,44 +55,55 @@ class CrashDuringChangeTest {
   @MethodSource("changes")
   @Tag("full")
   void survivesCrashOrLostResponseAtSampledWrites(Profile change) {
-    sweep(change, BaselineRun::sample);
+    // The few faults within requests to the servers are not sampled.
+    sweep(
+        change,
+        count ->
+            Stream.concat(
+                    BaselineRun.sample(atWrites(change, count)).stream(),
+                    withinRequests(change, count))
+                .toList());
   }
 
   @ParameterizedTest
   @MethodSource("changes")
   @Tag("nightly")
-  void survivesCrashOrLostResponseAtEveryWrite(Profile change) {
-    sweep(change, UnaryOperator.identity());
+  @Tag("crashes")
+  void survivesCrashOrLostResponseAtRemainingWrites(Profile change) {
+    sweep(change, count -> BaselineRun.remainder(atWrites(change, count)));
   }
 
-  /** Runs the selected faults of all writes, and every fault within a request to the servers. */
-  private static void sweep(Profile change, UnaryOperator<List<Scenario>> select) {
+  /** Counts the writes of an undisturbed run, and then runs the faults for that count. */
+  private static void sweep(Profile change, Function<Count, List<Scenario>> faults) {
     long began = System.nanoTime();
     Count count = new Count();
     BaselineRun undisturbed = BaselineRun.of(count.counting(Scenario.change(SEED, change)));
-    List<Scenario> atWrites =
-        Stream.of(
-                count.begun.map(at -> crash(change, at, CrashPoint.BEFORE)),
-                count.begun.map(at -> crash(change, at, CrashPoint.AFTER)),
-                count.calls.map(at -> Scenario.change(SEED, change).withLostResponse(at)))
-            .flatMap(one -> one)
-            .toList();
-    List<Scenario> all =
-        Stream.of(
-                select.apply(atWrites).stream(),
-                count.requests.map(at -> Scenario.change(SEED, change).with(loseResponse(at))),
-                count
-                    .requests
-                    .map(at -> crashBetweenCommands(change, at, count.parts.get((int) at - 1)))
-                    .flatMap(one -> one))
-            .flatMap(one -> one)
-            .toList();
+    List<Scenario> all = faults.apply(count);
+
     undisturbed.requireSameOutcome(all);
 
     System.out.printf(
         "crash plan %s: %s, %d runs in %.1f s%n",
         change.text(), count, all.size(), (System.nanoTime() - began) / 1e9);
-    assertThat(atWrites).hasSizeGreaterThan(8);
+    assertThat(atWrites(change, count)).hasSizeGreaterThan(8);
+  }
+
+  private static List<Scenario> atWrites(Profile change, Count count) {
+    return Stream.of(
+            count.begun.map(at -> crash(change, at, CrashPoint.BEFORE)),
+            count.begun.map(at -> crash(change, at, CrashPoint.AFTER)),
+            count.calls.map(at -> Scenario.change(SEED, change).withLostResponse(at)))
+        .flatMap(one -> one)
+        .toList();
+  }
+
+  private static Stream<Scenario> withinRequests(Profile change, Count count) {
+    return Stream.concat(
+        count.requests.map(at -> Scenario.change(SEED, change).with(loseResponse(at))),
+        count
+            .requests
+            .map(at -> crashBetweenCommands(change, at, count.parts.get((int) at - 1)))
+            .flatMap(one -> one));
   }
 
   private static Scenario crash(Profile change, long write, CrashPoint moment) {

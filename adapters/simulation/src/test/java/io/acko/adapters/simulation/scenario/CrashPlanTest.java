@@ -25,9 +25,10 @@ class CrashPlanTest {
 
   @Test
   @Tag("nightly")
+  @Tag("crashes")
   @Tag("B080")
-  void survivesCrashOrLostResponseAtEveryWrite() {
-    sweep(UnaryOperator.identity());
+  void survivesCrashOrLostResponseAtRemainingWrites() {
+    sweep(BaselineRun::remainder);
   }
 
   private static void sweep(UnaryOperator<List<Scenario>> select) {

@@ -30,6 +30,7 @@ class LostNodeTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   @Tag("nightly")
+  @Tag("crashes")
   void replacesThePodWhateverWriteTheOperatorCrashesAt(boolean localPvcs) {
     int writes = replace(localPvcs, 0, CrashPoint.NOT_NOW);
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that every oracle detects a bug injected for it. */
 @Tag("nightly")
+@Tag("planted-bugs")
 class OracleSensitivityTest {
 
   @Test

@@ -226,6 +226,7 @@ class RefillScenarioTest {
 
   @Test
   @Tag("nightly")
+  @Tag("crashes")
   void survivesOperatorCrashAtEveryWrite() {
     long writes = new Run(cluster).crashingAt(0, CrashPoint.NOT_NOW).apply(OPERATION).writes;
     assertThat(writes).isGreaterThan(10);

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that random seeds detect bugs in the safety logic. */
 @Tag("nightly")
+@Tag("planted-bugs")
 class SafetyBugsTest {
   private static final int SEEDS = Integer.getInteger("bug.seeds", 100);
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Shrinks a run with an injected bug and compiles the generated test. */
 @Tag("nightly")
+@Tag("planted-bugs")
 class ShrunkScenarioTest {
   private static final long NOISY = 44;
   private static final int FEW = 10;

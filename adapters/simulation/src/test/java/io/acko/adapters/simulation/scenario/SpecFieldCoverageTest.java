@@ -24,6 +24,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("nightly")
+@Tag("spec-fields")
 class SpecFieldCoverageTest {
   private static final String ONLY = System.getProperty("leaf", "");
 

@@ -97,6 +97,7 @@ class StorageOraclesTest {
 
   @Test
   @Tag("nightly")
+  @Tag("planted-bugs")
   void randomSeedsFindWipeAfterCrash() {
     assertThat(
             LongStream.range(1, 20)

@@ -144,6 +144,7 @@ class VolumeInitScenarioTest {
 
   @Test
   @Tag("nightly")
+  @Tag("crashes")
   void survivesCrashAtEveryWrite() {
     long writes = new Run().crashingAt(0, CrashPoint.NOT_NOW).verify("no crash").writes;
     assertThat(writes).isGreaterThan(20);

@@ -6,11 +6,15 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs many seeds. {@code -Dseeds=20000} and {@code -Dseeds.from=2001} set the range. */
+/**
+ * Runs the seeds up to 2,000 that {@link RandomSeedsTest} leaves. {@code -Dseeds=2000} and {@code
+ * -Dseeds.from=2001} set another range.
+ */
 @Tag("nightly")
+@Tag("seeds")
 class BulkSeedsTest {
-  private static final long FROM = Long.getLong("seeds.from", 1);
-  private static final long SEEDS = Long.getLong("seeds", 2_000);
+  private static final long FROM = Long.getLong("seeds.from", RandomSeedsTest.LAST_SEED + 1);
+  private static final long SEEDS = Long.getLong("seeds", 2_000 - RandomSeedsTest.LAST_SEED);
 
   /** A shorter run can miss a rare situation by chance. */
   private static final long MIN_SEEDS_FOR_COVERAGE = 1_000;

@@ -17,6 +17,9 @@ class RandomSeedsTest {
   /** Every profile runs at least once in this many consecutive seeds. */
   private static final int MIX_PERIOD = 20;
 
+  /** The last seed that this class runs. */
+  static final int LAST_SEED = 3 * MIX_PERIOD;
+
   /** Coprime with the mix's period of 20, so that a long run replays every profile. */
   private static final int REPLAY_PERIOD = 49;
 
@@ -30,7 +33,7 @@ class RandomSeedsTest {
   @Test
   @Tag("full")
   void furtherSeedsPass() {
-    assertSeedsPass(1 + MIX_PERIOD, 2 * MIX_PERIOD);
+    assertSeedsPass(1 + MIX_PERIOD, LAST_SEED - MIX_PERIOD);
   }
 
   /** Runs a range of seeds on all cores, and replays some from their recorded choices. */
