@@ -1,5 +1,6 @@
 package io.acko.bootstrap.blackbox;
 
+import static io.acko.bootstrap.blackbox.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
@@ -19,6 +20,7 @@ class ScaleDownE2E {
         rackConfig: {racks: [{id: 1}, {id: 2, zone: nowhere}]}
         aerospikeConfig: {service: {proto-fd-max: 16000}}
         """);
+    await("the pods of the new rack").until(() -> cluster.pod("db-2-1").get() != null);
     cluster.awaitCondition("DisruptionBlocked", "True");
     cluster.patch("size: 2\nrackConfig: {racks: [{id: 1}]}");
     cluster.awaitCompleted();

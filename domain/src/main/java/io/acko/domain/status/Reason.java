@@ -751,8 +751,8 @@ public enum Reason implements ApiEnum {
   RECORD_COUNT_UNKNOWN(
       "RecordCountUnknown",
       Category.WAITING,
-      "the record count is unavailable, so data loss could not be detected",
-      "repair the Aerospike node named in the message"),
+      "the record count is unavailable or inexact, so data loss could not be detected",
+      "wait if clients are loading records; otherwise repair the Aerospike node named in the message"),
   HIBERNATING(
       "Hibernating",
       Category.WAITING,

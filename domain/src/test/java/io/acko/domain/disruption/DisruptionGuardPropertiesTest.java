@@ -212,6 +212,7 @@ class DisruptionGuardPropertiesTest {
             SafetyCheck.MIN_TWO_NODES,
             SafetyCheck.VOLUMES_EXCLUSIVE,
             SafetyCheck.REPLICAS_COMPLETE,
+            SafetyCheck.REPLICAS_COUNTED,
             SafetyCheck.NO_RECORDS_EVICTED,
             SafetyCheck.CANARY_APPROVED,
             SafetyCheck.LOSS_HISTORY_KNOWN,

@@ -6,6 +6,7 @@ import io.acko.domain.Doc;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.checks.DisruptionGuard;
+import io.acko.domain.disruption.checks.EvictionChecks;
 import io.acko.domain.disruption.checks.FailedSafetyCheck;
 import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.disruption.checks.SafetyCheck;
@@ -21,6 +22,8 @@ import io.acko.domain.status.RestartReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -189,6 +192,49 @@ class StopWritesCheckTest {
             blockers(
                 running(ON_PVC, "objects=600"), DisruptionRequest.scaleDown("demo-0", 3, TARGET)))
         .contains(SafetyCheck.REPLICAS_COMPLETE);
+  }
+
+  /** Each of the three nodes had 333 master records, and 666 records with the replicas. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "the replicas lag behind a bulk load,     500, 900,   0, REPLICAS_COUNTED",
+    "the load was seen a moment ago,          500, 900,  30, REPLICAS_COUNTED",
+    "the replicas have not caught up,         500, 900,  31, REPLICAS_COMPLETE",
+    "a few inserts cannot explain the counts, 335, 600,   0, REPLICAS_COMPLETE",
+    "the replicas keep up with a bulk load,   500, 1000,  0,"
+  })
+  void bulkLoadDelaysTheVerdictOnMissingReplicas(
+      String situation, int masters, int objects, int seconds, @Nullable SafetyCheck blocker) {
+    TestCluster cluster = loaded(running("{}", "objects=666"), masters, objects);
+    cluster.later(Duration.ofSeconds(seconds));
+
+    assertThat(blockers(cluster)).containsExactlyElementsOf(Stream.ofNullable(blocker).toList());
+    EvictionChecks drains = new EvictionChecks(cluster.safety());
+    assertThat(drains.evictableMembers(1)).isEqualTo(blocker == null ? 1 : 0);
+    assertThat(drains.refusal().isPresent())
+        .as("the status offers to accept a loss")
+        .isEqualTo(blocker == SafetyCheck.REPLICAS_COMPLETE);
+  }
+
+  @Test
+  void bulkLoadDoesNotExcuseANodeThatRanOutOfBlocks() {
+    assertThat(blockers(loaded(recovered(OTHER), 500, 900)))
+        .containsExactly(SafetyCheck.REPLICAS_COMPLETE);
+  }
+
+  @Test
+  void bulkLoadDoesNotDelayARestartThatKeepsTheData() {
+    assertThat(blockers(loaded(running(ON_PVC, "objects=666"), 500, 900))).isEmpty();
+  }
+
+  /** Lets the operator read the counts before and after clients have added records. */
+  private static TestCluster loaded(TestCluster cluster, int masters, int objects) {
+    cluster.observed();
+    cluster
+        .reporting("namespace/test/master_objects", String.valueOf(masters))
+        .reporting("namespace/test/objects", String.valueOf(objects))
+        .observed();
+    return cluster;
   }
 
   @Test

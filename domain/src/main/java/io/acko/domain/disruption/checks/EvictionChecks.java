@@ -71,6 +71,8 @@ public final class EvictionChecks {
             risk ->
                 risk.check() != SafetyCheck.HOLD_PREPARED
                     && risk.check() != SafetyCheck.MINIMUM_LOWERED)
+        // Inexact counts during a bulk load are routine, like migrations, and end by themselves.
+        .filter(risk -> risk.check() != SafetyCheck.REPLICAS_COUNTED)
         .map(
             risk ->
                 REFUSAL

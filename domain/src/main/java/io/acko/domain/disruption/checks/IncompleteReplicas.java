@@ -27,6 +27,10 @@ import java.util.stream.Stream;
  *
  * <p>Record counts reveal missing records but not missing updates. The status therefore lists the
  * pods that ran out of blocks.
+ *
+ * <p>A master counts a new record before its replicas do. During a bulk load, the counts of a
+ * healthy cluster can therefore show missing replicas (measured on 8.1.2 with batch writes). The
+ * disruption then waits for exact counts, and the user is not asked to accept a loss.
  */
 public final class IncompleteReplicas {
   private static final int STANDARD_DEVIATIONS = 3;
@@ -57,7 +61,7 @@ public final class IncompleteReplicas {
     List<String> failures = new ArrayList<>();
     for (String name : NamespaceFacts.names(context)) {
       Optional<String> evidence = evidence(context, name);
-      if (evidence.isEmpty()) {
+      if (evidence.isEmpty() || mayBeStillReplicating(context, name)) {
         continue;
       }
 
@@ -71,6 +75,24 @@ public final class IncompleteReplicas {
       }
     }
     return failures;
+  }
+
+  /** Blocks the same disruptions as {@link #check} while a bulk load could explain the evidence. */
+  static List<String> checkCounted(SafetyContext context) {
+    return NamespaceFacts.names(context).stream()
+        .filter(name -> mayBeStillReplicating(context, name))
+        .filter(name -> evidence(context, name).isPresent() && remedy(context, name).isPresent())
+        .map(
+            name ->
+                "clients are loading records into namespace %s, and its replicas have not counted all of them yet"
+                    .formatted(name))
+        .toList();
+  }
+
+  /** Returns whether clients load records, and no pod is known to have run out of blocks. */
+  private static boolean mayBeStillReplicating(SafetyContext context, String name) {
+    return context.observed().aerospike().service().isBulkLoading(name)
+        && wereOutOfBlocks(context.operatorState().disruption(), context, name).findAny().isEmpty();
   }
 
   /**

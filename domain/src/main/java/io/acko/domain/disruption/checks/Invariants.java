@@ -30,6 +30,7 @@ import static io.acko.domain.disruption.checks.SafetyCheck.REBALANCED;
 import static io.acko.domain.disruption.checks.SafetyCheck.RECORDS_COUNTED;
 import static io.acko.domain.disruption.checks.SafetyCheck.REMOVED_PODS_GONE;
 import static io.acko.domain.disruption.checks.SafetyCheck.REPLICAS_COMPLETE;
+import static io.acko.domain.disruption.checks.SafetyCheck.REPLICAS_COUNTED;
 import static io.acko.domain.disruption.checks.SafetyCheck.REPLICATION_FACTOR_UNCHANGED;
 import static io.acko.domain.disruption.checks.SafetyCheck.REPLICA_AVAILABLE;
 import static io.acko.domain.disruption.checks.SafetyCheck.RESTART_EFFECTIVE;
@@ -71,7 +72,8 @@ import java.util.Set;
  *       KEY_CHANGED, USAGE_KNOWN, MIN_TWO_NODES, TARGET_READY
  *   <li>{@link #oneAtATime}: REMOVED_PODS_GONE, OTHER_PODS_READY, REBALANCED, NO_MIGRATIONS,
  *       STABLE, NO_OTHER_DISRUPTION
- *   <li>{@link #currentCopySurvives}: REPLICA_AVAILABLE, REPLICAS_COMPLETE, NO_RECORDS_EVICTED
+ *   <li>{@link #currentCopySurvives}: REPLICA_AVAILABLE, REPLICAS_COMPLETE, REPLICAS_COUNTED,
+ *       NO_RECORDS_EVICTED
  *   <li>{@link #noStaleCopyWins}: NO_CLOCK_SKEW
  *   <li>{@link #oneCluster}: NODE_IDS_UNIQUE, SIZE, INTEGRITY, MEMBERSHIP, SAME_CLUSTER_KEY,
  *       NAMESPACES_AGREE, REPLICATION_FACTOR_UNCHANGED
@@ -167,7 +169,7 @@ final class Invariants {
   /** Every acknowledged write keeps a copy, unless the user has consented to its loss. */
   private void currentCopySurvives() {
     if (effect.takesCopyAway()) {
-      require(REPLICA_AVAILABLE, REPLICAS_COMPLETE, NO_RECORDS_EVICTED);
+      require(REPLICA_AVAILABLE, REPLICAS_COMPLETE, REPLICAS_COUNTED, NO_RECORDS_EVICTED);
     }
     if (shrinksCluster()) {
       require(UNREADY_POD_IGNORABLE, RECORDS_COUNTED);

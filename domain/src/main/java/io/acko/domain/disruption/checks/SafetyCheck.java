@@ -156,6 +156,8 @@ public enum SafetyCheck {
   HOLD_PREPARED(Reason.HOLD_NOT_PREPARED, CapacityChecks::checkHoldPrepared),
   /** Record counts are known, so that they can be compared after the scale-down. */
   RECORDS_COUNTED(Reason.RECORD_COUNT_UNKNOWN, NamespaceHealthChecks::checkRecordCountsKnown),
+  /** No bulk load leaves it unknown whether {@link #REPLICAS_COMPLETE} holds. */
+  REPLICAS_COUNTED(Reason.RECORD_COUNT_UNKNOWN, IncompleteReplicas::checkCounted),
   /**
    * No backup or restore is running, unless it has passed its deadline. This check is last, so its
    * reason is reported only if nothing else blocks. While the status reports that reason, new
