@@ -4,7 +4,6 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Reason;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,38 +23,26 @@ import java.util.TreeMap;
  *
  * @param readings the last response of each pod
  * @param isSteady whether all pods were ready and formed a stable cluster
- * @param bulkLoads when each namespace last grew by more than {@link #BULK_GROWTH} between two
- *     readings
  * @param at when the nodes had answered
  */
 public record ServiceState(
     List<ServiceFault> faults,
     SortedMap<String, AerospikeNodeInfo> readings,
     boolean isSteady,
-    SortedMap<String, Instant> bulkLoads,
+    RecentInserts inserts,
     Instant at) {
-  /** The growth of a record count between two readings that shows a bulk load, as a fraction. */
-  private static final double BULK_GROWTH = 0.01;
-
-  /**
-   * How long a bulk load counts as running after it was last seen. Two readings can be so close
-   * together that the count hardly grows between them.
-   */
-  private static final Duration BULK_LOAD_MEMORY = Duration.ofSeconds(30);
-
   /** The state before the first reading. */
   public static final ServiceState NONE =
       new ServiceState(
           List.of(),
           Collections.emptySortedMap(),
           /* isSteady= */ false,
-          Collections.emptySortedMap(),
+          RecentInserts.NONE,
           Instant.EPOCH);
 
   public ServiceState {
     faults = List.copyOf(faults);
     readings = ImmutableSortedMap.copyOf(readings);
-    bulkLoads = ImmutableSortedMap.copyOf(bulkLoads);
   }
 
   /**
@@ -83,37 +70,9 @@ public record ServiceState(
             .forEach(found::add);
       }
     }
-    SortedMap<String, Instant> loads = new TreeMap<>(bulkLoads);
-    // Record counts also change when nodes come and go, so only stable clusters are compared.
-    if (isSteady && steady) {
-      SortedMap<String, Long> before = recordCounts(readings);
-      recordCounts(read)
-          .forEach(
-              (namespace, count) -> {
-                if (count - before.getOrDefault(namespace, count) > count * BULK_GROWTH) {
-                  loads.put(namespace, now);
-                }
-              });
-    }
-    loads.values().removeIf(seen -> now.isBefore(seen) || now.isAfter(seen.plus(BULK_LOAD_MEMORY)));
-    return new ServiceState(found, read, steady, loads, now);
-  }
-
-  /** Returns whether clients have lately added many records, compared with those that existed. */
-  public boolean isBulkLoading(String namespace) {
-    return bulkLoads.containsKey(namespace);
-  }
-
-  private static SortedMap<String, Long> recordCounts(SortedMap<String, AerospikeNodeInfo> nodes) {
-    SortedMap<String, Long> counts = new TreeMap<>();
-    for (AerospikeNodeInfo node : nodes.values()) {
-      node.namespaces()
-          .known()
-          .orElse(Collections.emptySortedMap())
-          .forEach(
-              (name, one) -> counts.merge(name, one.masterObjects().known().orElse(0L), Long::sum));
-    }
-    return counts;
+    // The record counts are inexact while nodes come and go.
+    RecentInserts added = steady ? inserts.after(read.values(), now) : inserts;
+    return new ServiceState(found, read, steady, added, now);
   }
 
   /** Returns a fault of a namespace on a pod. */

@@ -14,6 +14,7 @@ import io.acko.domain.disruption.checks.SafetyResult;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
@@ -201,6 +202,7 @@ class StopWritesCheckTest {
     "the load was seen a moment ago,          500, 900,  30, REPLICAS_COUNTED",
     "the replicas have not caught up,         500, 900,  31, REPLICAS_COMPLETE",
     "a few inserts cannot explain the counts, 335, 600,   0, REPLICAS_COMPLETE",
+    "more is missing than the load has added, 400, 700,   0, REPLICAS_COMPLETE",
     "the replicas keep up with a bulk load,   500, 1000,  0,"
   })
   void bulkLoadDelaysTheVerdictOnMissingReplicas(
@@ -214,6 +216,18 @@ class StopWritesCheckTest {
     assertThat(drains.refusal().isPresent())
         .as("the status offers to accept a loss")
         .isEqualTo(blocker == SafetyCheck.REPLICAS_COMPLETE);
+  }
+
+  @Test
+  void bulkLoadIsNoticedAcrossAReadingWithoutAllNodes() {
+    TestCluster cluster = running("{}", "objects=666");
+    cluster.observed();
+    cluster.pod(OTHER).joining();
+    cluster.reporting("namespace/test/master_objects", "500").observed();
+    cluster.pod(OTHER).server(ServerContainerState.READY);
+
+    assertThat(blockers(cluster.reporting("namespace/test/objects", "900")))
+        .containsExactly(SafetyCheck.REPLICAS_COUNTED);
   }
 
   @Test

@@ -80,8 +80,8 @@ public final class IncompleteReplicas {
   /** Blocks the same disruptions as {@link #check} while a bulk load could explain the evidence. */
   static List<String> checkCounted(SafetyContext context) {
     return NamespaceFacts.names(context).stream()
-        .filter(name -> mayBeStillReplicating(context, name))
         .filter(name -> evidence(context, name).isPresent() && remedy(context, name).isPresent())
+        .filter(name -> mayBeStillReplicating(context, name))
         .map(
             name ->
                 "clients are loading records into namespace %s, and its replicas have not counted all of them yet"
@@ -89,10 +89,30 @@ public final class IncompleteReplicas {
         .toList();
   }
 
-  /** Returns whether clients load records, and no pod is known to have run out of blocks. */
+  /**
+   * Returns whether the replicas of recently added records can explain the counts. They cannot if a
+   * pod is known to have run out of blocks.
+   */
   private static boolean mayBeStillReplicating(SafetyContext context, String name) {
-    return context.observed().aerospike().service().isBulkLoading(name)
-        && wereOutOfBlocks(context.operatorState().disruption(), context, name).findAny().isEmpty();
+    long added = context.observed().aerospike().service().inserts().into(name);
+    int factor =
+        NamespaceFacts.values(context, name, ObservedNamespace::replicationFactor)
+            .reduce(1, Math::max);
+    return wereOutOfBlocks(context.operatorState().disruption(), context, name).findAny().isEmpty()
+        && !countsShowMissingReplicas(context, name, added * (factor - 1));
+  }
+
+  /**
+   * Returns whether more replicas are missing than inexact counts explain.
+   *
+   * @param explained the number of missing replicas that have a harmless explanation
+   */
+  private static boolean countsShowMissingReplicas(
+      SafetyContext context, String name, long explained) {
+    long records = NamespaceFacts.recordCounts(context).getOrDefault(name, 0L);
+    long unexplained =
+        missingRecords(context, name) - expirationNoise(context, name, records) - explained;
+    return RecordCountCheck.isSignificant(unexplained, records);
   }
 
   /**
@@ -161,9 +181,7 @@ public final class IncompleteReplicas {
     if (listed.isEmpty()) {
       // No pod is listed, but a node can run out of blocks and recover while the operator is
       // stopped. Check the record counts instead.
-      long records = NamespaceFacts.recordCounts(context).getOrDefault(name, 0L);
-      long unexplained = missingRecords(context, name) - expirationNoise(context, name, records);
-      return RecordCountCheck.isSignificant(unexplained, records)
+      return countsShowMissingReplicas(context, name, /* explained= */ 0)
           ? Optional.of("has fewer replicas than its replication factor requires")
           : Optional.empty();
     }
