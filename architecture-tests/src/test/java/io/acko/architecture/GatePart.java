@@ -16,7 +16,7 @@ record GatePart(String name, List<String> arguments, String tags) {
   static List<GatePart> all() {
     return BuildModule.read(BuildModule.ROOT.resolve(".ci/parts"))
         .lines()
-        .filter(line -> !line.startsWith("#"))
+        .filter(line -> !line.isBlank() && !line.startsWith("#"))
         .map(line -> line.split(" *; *", -1))
         .map(cells -> new GatePart(cells[0], List.of(cells[1].split(" ")), cells[2]))
         .toList();

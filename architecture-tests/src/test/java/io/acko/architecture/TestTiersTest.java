@@ -61,7 +61,7 @@ class TestTiersTest {
       return tags.stream()
           .filter(tag -> !TIER_TAGS.contains(tag) && !FAULT_TAGS.matcher(tag).matches())
           .filter(tag -> PARTS.stream().noneMatch(part -> part.usesTag(tag)))
-          .map(tag -> "has the unknown tag " + tag + "; use full, nightly or none")
+          .map(tag -> "has the unknown tag " + tag + "; use a tag of .ci/parts or none")
           .findFirst();
     }
 
