@@ -69,7 +69,7 @@ public final class TransientFailureOracle implements Oracle {
   /** Active while the current write is a delayed write from a former leader. */
   private final DelayedWriteDetector delayedWrite;
 
-  /** The objects whose failed write the breaker counted last. */
+  /** The objects whose failed write the breaker counted last, and that are still not written. */
   private final Map<ClusterKey, List<ObjectRef>> countedWrites = new TreeMap<>();
 
   /**
@@ -282,6 +282,15 @@ public final class TransientFailureOracle implements Oracle {
                             && backingOff.contains(one.step().target())
                             && report.steps().stream()
                                 .anyMatch(run -> run.step().equals(one.step())));
+    // A write that protects the pods does not wait for the backoff. Once it has succeeded, the next
+    // write of that object is a new change, and not a retry.
+    List<ObjectRef> written =
+        report.steps().stream()
+            .filter(run -> run.step() instanceof WriteStep.Apply && run.outcome().succeeded())
+            .map(run -> run.step().target())
+            .toList();
+    countedWrites.computeIfPresent(
+        key, (_, targets) -> targets.stream().filter(one -> !written.contains(one)).toList());
     if (report
         .result()
         .get()

@@ -74,7 +74,8 @@ class PastFailuresTest {
     "consent was requested before a new node had counted its records, routine, 1500030",
     "a pod was stopped on an overcommitted node, short, 1500474",
     "consent was requested for a pod in an unknown state, deletes, 1500228",
-    "drains were refused for a factor that was not being applied, swarm, 1500444"
+    "drains were refused for a factor that was not being applied, swarm, 1500444",
+    "a ConfigMap changes again after a protective retry has written it, swarm, 2001065"
   })
   void hasNoViolations(String situation, String profile, long seed) {
     SimulationResult outcome = Simulation.run(Scenario.of(Profile.parse(profile), seed));
