@@ -6,6 +6,8 @@ import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.application.reconcile.IoRequest;
+import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.DisruptionType;
 import java.util.ArrayList;
@@ -16,8 +18,9 @@ import java.util.List;
  * replacement pod (the successor). The check does not apply with {@code lifecycle.preflight:
  * false}.
  *
- * <p>An obstacle counts only if it already exists when the reconcile begins. No operator can see an
- * obstacle that appears between its last check and the deletion.
+ * <p>An obstacle counts only if it already exists when the reconcile begins, and still exists when
+ * the operator checks the successors. No operator can see an obstacle that appears between its last
+ * check and the deletion.
  */
 public final class SuccessorOracle implements Oracle {
   private final SimulatedKubernetes kubernetes;
@@ -60,6 +63,13 @@ public final class SuccessorOracle implements Oracle {
           .map(pod -> cluster.key().sibling(Kinds.POD, pod))
           .filter(pod -> kubernetes.obstacleToSuccessor(pod).isPresent())
           .forEach(obstructed::add);
+    }
+  }
+
+  @Override
+  public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
+    if (call instanceof IoRequest.CheckSuccessors) {
+      obstructed.removeIf(pod -> kubernetes.obstacleToSuccessor(pod).isEmpty());
     }
   }
 

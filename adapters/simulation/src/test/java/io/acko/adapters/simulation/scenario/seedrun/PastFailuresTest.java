@@ -75,7 +75,8 @@ class PastFailuresTest {
     "a pod was stopped on an overcommitted node, short, 1500474",
     "consent was requested for a pod in an unknown state, deletes, 1500228",
     "drains were refused for a factor that was not being applied, swarm, 1500444",
-    "a ConfigMap changes again after a protective retry has written it, swarm, 2001065"
+    "a ConfigMap changes again after a protective retry has written it, swarm, 2001065",
+    "the machines fill up again after the successor was checked, short, 2001893"
   })
   void hasNoViolations(String situation, String profile, long seed) {
     SimulationResult outcome = Simulation.run(Scenario.of(Profile.parse(profile), seed));
