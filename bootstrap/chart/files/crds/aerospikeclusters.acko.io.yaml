@@ -4221,8 +4221,8 @@ spec:
               rackConfig:
                 description: "Racks, with one StatefulSet each. Racks control where\
                   \ the pods are scheduled. All replicas of a record can be in one\
-                  \ rack, unless replicaPlacement is AcrossRacks. If unset, the cluster\
-                  \ has one rack with ID 0."
+                  \ rack, unless the rack has fewer pods than there are replicas.\
+                  \ If unset, the cluster has one rack with ID 0."
                 properties:
                   maxIgnorablePods:
                     anyOf:
@@ -5243,16 +5243,6 @@ spec:
                     maxItems: 64
                     minItems: 1
                     type: "array"
-                  replicaPlacement:
-                    description: "With AcrossRacks (experimental), the two replicas\
-                      \ of every record are in different racks. It needs at least\
-                      \ two racks, replication factor 2 and an even spec.size. With\
-                      \ AcrossRacks, every change of the list of racks restarts the\
-                      \ pods. Defaults to Any."
-                    enum:
-                    - "AcrossRacks"
-                    - "Any"
-                    type: "string"
                   rollingUpdateBatchSize:
                     anyOf:
                     - type: "integer"
@@ -6020,9 +6010,10 @@ spec:
                 format: "int32"
                 type: "integer"
               faultTolerance:
-                description: "How much data the cluster would lose if one Kubernetes\
-                  \ node or zone were lost, according to the partition maps of the\
-                  \ servers. Absent while a pod is missing or partitions migrate."
+                description: "Whether the cluster would stop serving, and how much\
+                  \ data it would lose, if one Kubernetes node or zone were lost,\
+                  \ according to the servers. Absent while a pod is missing or partitions\
+                  \ migrate."
                 properties:
                   lostPercentByNode:
                     additionalProperties:
@@ -6039,6 +6030,20 @@ spec:
                       \ have all their replicas in that zone, rounded up. Absent unless\
                       \ the zone of every pod is known."
                     type: "object"
+                  outageWithoutNodes:
+                    description: "Kubernetes nodes without which the cluster would\
+                      \ stop serving, because fewer servers would run than min-cluster-size\
+                      \ requires."
+                    items:
+                      type: "string"
+                    type: "array"
+                  outageWithoutZones:
+                    description: "Zones without which the cluster would stop serving,\
+                      \ because fewer servers would run than min-cluster-size requires.\
+                      \ Absent unless the zone of every pod is known."
+                    items:
+                      type: "string"
+                    type: "array"
                   summary:
                     description: "The worst case for a Kubernetes node and for a zone,\
                       \ in words."
@@ -6145,9 +6150,6 @@ spec:
                           \ has recovered without a pod or another pod has joined\
                           \ since lastStable."
                         properties:
-                          acrossRacks:
-                            description: "Whether no rack held two replicas of a partition."
-                            type: "boolean"
                           clusterKey:
                             description: "Cluster key that all Aerospike nodes reported.\
                               \ It changes whenever the membership changes."
@@ -6278,9 +6280,6 @@ spec:
                         description: "The last observation in which all Aerospike\
                           \ nodes formed one cluster without migrations."
                         properties:
-                          acrossRacks:
-                            description: "Whether no rack held two replicas of a partition."
-                            type: "boolean"
                           clusterKey:
                             description: "Cluster key that all Aerospike nodes reported.\
                               \ It changes whenever the membership changes."

@@ -1,7 +1,5 @@
 package io.acko.domain.capacity;
 
-import io.acko.domain.aerospike.config.PairedNodeIds;
-import io.acko.domain.failure.Reading;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -108,16 +106,12 @@ public record Layout(List<NodeCapacity> nodes, Map<String, Integer> replicas) {
   }
 
   /**
-   * Returns the expected fraction of a namespace's records on the fullest node, up to 1. With two
-   * replicas spread evenly over four nodes, it is 0.5.
+   * Returns the expected fraction of a namespace's records on each node, up to 1. With two replicas
+   * spread evenly over four nodes, it is 0.5.
    */
   double share(String namespace) {
-    List<Reading<String>> ids =
-        nodes.stream()
-            .filter(node -> node.namespaces().containsKey(namespace))
-            .map(NodeCapacity::id)
-            .toList();
+    long holders = nodes.stream().filter(node -> node.namespaces().containsKey(namespace)).count();
     int factor = replicas.getOrDefault(namespace, 1);
-    return (double) factor / Math.max(factor, PairedNodeIds.shares(ids, factor));
+    return (double) factor / Math.max(factor, holders);
   }
 }

@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
  * The storage and memory of one Aerospike node, as an input of a capacity forecast. A {@link
  * Layout} has one instance for each pod.
  *
- * @param id its Aerospike node ID, which affects its share of the records (ADR 0091)
+ * @param id its Aerospike node ID, which determines the partitions that it is assigned
  * @param start whether and how its server starts in the change
  */
 public record NodeCapacity(

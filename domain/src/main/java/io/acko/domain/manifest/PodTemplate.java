@@ -6,7 +6,6 @@ import static io.acko.domain.manifest.ManifestFragments.env;
 import static io.acko.domain.manifest.ManifestFragments.envFromField;
 import static io.acko.domain.manifest.ManifestFragments.strings;
 
-import io.acko.domain.aerospike.config.PairedNodeIds;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.config.ServerPort;
 import io.acko.domain.api.PersistedKey;
@@ -221,10 +220,6 @@ public record PodTemplate(
                 envFromField("NODE_IPS", "status.hostIPs"),
                 envFromField("NODE_NAME", "spec.nodeName")));
     adminPort().map(PodTemplate::adminPortVariable).ifPresent(variables::add);
-    List<String> paired = PairedNodeIds.of(spec, rack);
-    if (!paired.isEmpty()) {
-      variables.add(env(PairedNodeIds.VARIABLE, String.join(" ", paired)));
-    }
     return withServerImage(
             ObjectNames.INIT_CONTAINER, "bash", "/configmap/" + PersistedKey.INIT_SCRIPT.key())
         .put("env", JsonArray.of(variables))

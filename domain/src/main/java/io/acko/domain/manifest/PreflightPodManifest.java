@@ -6,7 +6,6 @@ import static io.acko.domain.manifest.ManifestFragments.mount;
 import static io.acko.domain.manifest.ManifestFragments.volume;
 
 import io.acko.domain.aerospike.conffile.ConfFile;
-import io.acko.domain.aerospike.config.PairedNodeIds;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonArray;
@@ -249,16 +248,6 @@ public final class PreflightPodManifest {
 
   private JsonObject container(JsonObject real) {
     JsonObject container = without(real, OMITTED_CONTAINER_FIELDS);
-    if (name(real).equals(ObjectNames.INIT_CONTAINER)) {
-      // The node IDs differ by rack, and this pod uses none of them.
-      container =
-          container.with(
-              "env",
-              JsonArray.of(
-                  real.objects("env")
-                      .filter(one -> !name(one).equals(PairedNodeIds.VARIABLE))
-                      .toList()));
-    }
     if (container.get("volumeMounts").isPresent()) {
       container =
           container.with(

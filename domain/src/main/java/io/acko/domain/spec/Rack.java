@@ -11,8 +11,8 @@ import java.util.TreeMap;
 /**
  * A group of pods with common scheduling constraints, which runs as one StatefulSet.
  *
- * <p>Aerospike Community Edition ignores racks when it places the replicas of a record. The
- * replicas are certain to be in different racks only with {@link RackConfig#acrossRacks}.
+ * <p>Aerospike Community Edition ignores racks when it places the replicas of a record. All
+ * replicas can therefore be in one rack, unless the rack has fewer pods than there are replicas.
  *
  * @param id 0 for the implicit rack of a cluster without {@code rackConfig}, else at least 1
  * @param placement the node labels that the rack's pods require

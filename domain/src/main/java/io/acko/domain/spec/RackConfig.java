@@ -9,13 +9,11 @@ import java.util.Optional;
  *
  * @param racks the racks. If the spec lists no racks, this list holds the implicit rack 0
  * @param maxIgnorablePods how many unready pods of a rack the safety checks may ignore
- * @param acrossRacks whether {@code replicaPlacement} is {@code AcrossRacks}
  */
 public record RackConfig(
     List<Rack> racks,
     IntOrPercent maxIgnorablePods,
-    Optional<IntOrPercent> rollingUpdateBatchSize,
-    boolean acrossRacks) {
+    Optional<IntOrPercent> rollingUpdateBatchSize) {
 
   public RackConfig {
     racks = List.copyOf(racks);
@@ -26,7 +24,6 @@ public record RackConfig(
     return new RackConfig(
         racks.isEmpty() ? List.of(Rack.IMPLICIT) : racks,
         IntOrPercent.read(config.get("maxIgnorablePods")).orElse(IntOrPercent.NONE),
-        IntOrPercent.read(config.get("rollingUpdateBatchSize")),
-        config.has("replicaPlacement", "AcrossRacks"));
+        IntOrPercent.read(config.get("rollingUpdateBatchSize")));
   }
 }

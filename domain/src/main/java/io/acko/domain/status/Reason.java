@@ -568,11 +568,6 @@ public enum Reason implements ApiEnum {
       Category.OTHER,
       "pods share a Kubernetes node, so records would be lost if that node were lost",
       "provide a schedulable Kubernetes node for each pod, then set spec.podSpec.multiPodPerHost to false"),
-  REPLICAS_IN_ONE_RACK(
-      "ReplicasInOneRack",
-      Category.OTHER,
-      "the servers do not place the replicas across racks, although the spec asks for it",
-      "do not rely on the racks, and return to a server version with which status.faultTolerance showed no loss"),
   CRD_NOT_INSTALLED(
       "CRDNotInstalled",
       Category.OPTIONAL_OBJECT,

@@ -48,12 +48,8 @@ public record StableClusterSnapshot(
     return clusterKey.equals(other.clusterKey) && pods.equals(other.pods);
   }
 
-  /**
-   * Adds pods that have joined.
-   *
-   * @param acrossRacks whether the replicas are still known to be in different racks
-   */
-  public StableClusterSnapshot withMembersOf(StableClusterSnapshot joined, boolean acrossRacks) {
+  /** Adds pods that have joined. */
+  public StableClusterSnapshot withMembersOf(StableClusterSnapshot joined) {
     return new StableClusterSnapshot(
         clusterKey,
         union(pods, joined.pods),
@@ -61,8 +57,7 @@ public record StableClusterSnapshot(
         new StorageSnapshot(
             storage.replicas(),
             union(storage.containers(), joined.storage.containers()),
-            union(storage.pvcs(), joined.storage.pvcs()),
-            acrossRacks));
+            union(storage.pvcs(), joined.storage.pvcs())));
   }
 
   private static <T> SortedMap<String, T> union(

@@ -12,18 +12,15 @@ import java.util.TreeMap;
  * @param containers the ID of each server container, by pod name. A new ID means that the data in
  *     memory was lost
  * @param pvcs the UIDs of the pods' PVCs, by PVC name
- * @param acrossRacks whether the partition maps showed no two replicas in one rack
  */
 public record StorageSnapshot(
     SortedMap<String, Integer> replicas,
     SortedMap<String, String> containers,
-    SortedMap<String, String> pvcs,
-    boolean acrossRacks) {
+    SortedMap<String, String> pvcs) {
 
   /** Nothing is recorded. */
   public static final StorageSnapshot EMPTY =
-      new StorageSnapshot(
-          new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), /* acrossRacks= */ false);
+      new StorageSnapshot(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
 
   public StorageSnapshot {
     replicas = ImmutableSortedMap.copyOf(replicas);

@@ -85,8 +85,6 @@ fi
 NODE_ID=""
 if [[ "${POD_NAME:-}" =~ -([0-9]+)-([0-9]+)$ ]]; then
   NODE_ID=$(printf '__NODE_ID_FORMAT__' "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}")
-  read -ra paired <<< "${NODE_IDS:-}"
-  NODE_ID=${paired[BASH_REMATCH[2]]:-$NODE_ID}
 fi
 
 text=$(cat "$source_file")

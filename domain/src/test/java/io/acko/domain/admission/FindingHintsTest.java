@@ -28,11 +28,7 @@ class FindingHintsTest {
   @ValueSource(
       strings = {"scaleDownBatchSize: 25%", "rollingUpdateBatchSize: 1%", "maxIgnorablePods: 10%"})
   void admitsPercentageBelowOnePod(String field) {
-    assertThat(
-            validate(
-                "{size: 6, rackConfig: {replicaPlacement: AcrossRacks, racks: [{id: 1}, {id: 2}], "
-                    + field
-                    + "}}"))
+    assertThat(validate("{size: 6, rackConfig: {racks: [{id: 1}], " + field + "}}"))
         .isEqualTo(new AdmissionResult.Allowed(List.of()));
   }
 

@@ -196,8 +196,7 @@ class SoleBlockerTest {
         new StorageSnapshot(
             new TreeMap<>(Map.of("test", 1)),
             stable.storage().containers(),
-            stable.storage().pvcs(),
-            false);
+            stable.storage().pvcs());
     changeState(cluster, state -> state.withStable(stable.withStorage(singleReplica)));
 
     assertBlockedOnlyBy(SafetyCheck.WAS_REPLICATED, cluster, REPLACE_LOST_POD);

@@ -62,7 +62,7 @@ final class RackRules {
               "spec.rackConfig.namespaces",
               "{} has no effect: Community Edition is not rack-aware, so all replicas of a "
                   + "record may be in one rack",
-              "remove it, and consider spec.rackConfig.replicaPlacement: AcrossRacks",
+              "remove it. To survive the loss of a rack, use more replicas than there are pods in that rack",
               ifField(names -> !names.value().isEmpty())));
 
   private RackRules() {}

@@ -3,7 +3,6 @@ package io.acko.domain.aerospike.config;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
-import java.util.List;
 
 /**
  * The stable Aerospike node id of a pod, derived from its rack and ordinal.
@@ -31,11 +30,7 @@ public record AerospikeNodeId(int rack, int ordinal) {
     if (ServerConfig.of(spec, rack).derivesNodeId()) {
       return new Reading.Unknown<>("derived from node-id-interface");
     }
-    List<String> paired = PairedNodeIds.of(spec, rack);
-    return new Reading.Known<>(
-        ordinal < paired.size()
-            ? paired.get(ordinal)
-            : new AerospikeNodeId(rack.id(), ordinal).text());
+    return new Reading.Known<>(new AerospikeNodeId(rack.id(), ordinal).text());
   }
 
   /** Returns the id as the server prints it. */

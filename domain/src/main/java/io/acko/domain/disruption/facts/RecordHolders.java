@@ -248,27 +248,4 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
     return isOfPod
         && (refill.stage() == Refill.Stage.REFILLING || refill.stage() == Refill.Stage.COMPLETED);
   }
-
-  /**
-   * Returns how many replicas of one record these holders can have at most. Normally each pod can
-   * have one replica. If replicas were placed across racks, each rack can have only one. The count
-   * is per pod again once a holder outside {@code some} has been deleted. That pod may return with
-   * another node ID, which changes the placement.
-   */
-  public int replicasOn(List<String> some) {
-    boolean isAcrossRacks =
-        snapshot.storage().acrossRacks()
-            && pods().stream().allMatch(pod -> some.contains(pod) || samePod(pod).isPresent());
-    return isAcrossRacks ? countByRack(some).size() : some.size();
-  }
-
-  /**
-   * Counts the pods of each rack, by StatefulSet name. That name is taken from the pod's name,
-   * because the StatefulSet may have been deleted.
-   */
-  static Map<String, Integer> countByRack(List<String> pods) {
-    Map<String, Integer> counts = new TreeMap<>();
-    pods.forEach(pod -> counts.merge(pod.substring(0, pod.lastIndexOf('-')), 1, Integer::sum));
-    return counts;
-  }
 }

@@ -7,7 +7,6 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.ReplicatedStorage;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,8 +46,7 @@ public record RequiredMembers(List<String> pods, int count) {
             .map(stable -> new RecordHolders(context, stable))
             .orElse(latest.get());
     return protectedReplicas(holders)
-        .map(replicas -> Math.max(replicas - 1, podsOfDispensableRack(holders)))
-        .flatMap(dispensable -> among(holders.intact(), holders.pods().size() - dispensable));
+        .flatMap(replicas -> among(holders.intact(), holders.pods().size() - (replicas - 1)));
   }
 
   /**
@@ -85,25 +83,6 @@ public record RequiredMembers(List<String> pods, int count) {
         new TreeMap<>(ReplicatedStorage.factors(context.spec(), context.observed().names()));
     factors.keySet().removeIf(context.dataLossOverride()::covers);
     return factors;
-  }
-
-  /**
-   * Returns the size of the largest rack if replicas are placed across racks, and otherwise 0. Such
-   * a cluster must keep serving when a whole rack is down.
-   */
-  private static int podsOfDispensableRack(RecordHolders holders) {
-    boolean isPromised =
-        holders
-            .context()
-            .operatorState()
-            .disruption()
-            .lastStable()
-            .filter(
-                stable ->
-                    stable.storage().acrossRacks()
-                        && holders.pods().containsAll(stable.pods().keySet()))
-            .isPresent();
-    return isPromised ? Collections.max(RecordHolders.countByRack(holders.pods()).values()) : 0;
   }
 
   /**

@@ -5,20 +5,15 @@ import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.storage.ClusterPvcs;
-import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.StableClusterSnapshot;
 import io.acko.domain.status.StorageSnapshot;
-import java.math.BigInteger;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -77,12 +72,7 @@ public final class DataLossDetector {
     ClusterPvcs.of(context.observed()).all().stream()
         .filter(pvc -> members.contains(pvc.pod()))
         .forEach(pvc -> pvcs.put(pvc.object().ref().name(), pvc.object().uid().text()));
-    return new StorageSnapshot(
-        replicas,
-        containers,
-        pvcs,
-        context.spec().rackConfig().acrossRacks()
-            && replicas.keySet().stream().allMatch(name -> isAcrossRacks(context, members, name)));
+    return new StorageSnapshot(replicas, containers, pvcs);
   }
 
   private static Optional<ObservedNamespace> namespace(
@@ -95,66 +85,18 @@ public final class DataLossDetector {
   }
 
   /**
-   * Returns whether no two pods of one rack hold the same partition; false if a pod does not report
-   * its partitions. Each {@code BigInteger} has one bit per partition.
-   */
-  private static boolean isAcrossRacks(
-      SafetyContext context, List<String> members, String namespace) {
-    Map<Integer, BigInteger> byRack = new TreeMap<>();
-    for (String pod : members) {
-      int rack = context.topology().rackOf(pod).id();
-      BigInteger inRack = byRack.getOrDefault(rack, BigInteger.ZERO);
-      Optional<BigInteger> held =
-          namespace(context, pod, namespace).flatMap(one -> one.partitions().held().known());
-      if (held.filter(own -> own.and(inRack).signum() == 0).isEmpty()) {
-        return false;
-      }
-      byRack.put(rack, inRack.or(held.orElseThrow()));
-    }
-    return true;
-  }
-
-  /**
    * Returns whether these pods may hold all replicas of some records of a namespace. A pod does not
    * count if the cluster has recovered without it.
    */
   public static boolean mayHoldAllReplicas(
-      List<String> pods, String namespace, DisruptionState state, ObservedCluster observed) {
+      List<String> pods, String namespace, DisruptionState state) {
     return state
         .holdersOf(namespace)
         .map(
             complete ->
-                replicasOn(
-                        pods.stream().filter(pod -> complete.pods().containsKey(pod)).toList(),
-                        complete,
-                        observed)
+                pods.stream().filter(complete.pods()::containsKey).count()
                     >= complete.storage().replicas().getOrDefault(namespace, 1))
         .orElse(true);
-  }
-
-  /**
-   * Returns how many replicas of one record these pods can hold. Normally that is one per pod. It
-   * is one per rack if the replicas were in different racks, and no pending change of the spec
-   * moves them.
-   */
-  private static long replicasOn(
-      List<String> pods, StableClusterSnapshot stable, ObservedCluster observed) {
-    ClusterResource resource = observed.resource();
-    boolean acrossRacks =
-        stable.storage().acrossRacks()
-            && resource
-                .appliedSpec()
-                .map(DataLossDetector::layout)
-                .equals(Optional.of(layout(resource.spec())));
-    if (!acrossRacks) {
-      return pods.size();
-    }
-    return pods.stream().map(RackTopology.of(observed)::rackOf).distinct().count();
-  }
-
-  /** Returns the parts of a spec whose change moves replicas. */
-  private static List<Object> layout(ClusterSpec spec) {
-    return List.of(spec.size(), spec.racks(), spec.rackConfig().acrossRacks());
   }
 
   /**
@@ -236,7 +178,7 @@ public final class DataLossDetector {
     List<String> namespaces = new ArrayList<>();
     Set<String> pods = new TreeSet<>();
     for (Map.Entry<String, Integer> namespace : stable.storage().replicas().entrySet()) {
-      if (replicasOn(stopped, stable, context.observed()) < namespace.getValue()) {
+      if (stopped.size() < namespace.getValue()) {
         continue;
       }
       // Hibernation starts only if every namespace survives it or its loss is accepted.
@@ -304,7 +246,7 @@ public final class DataLossDetector {
     for (Map.Entry<String, Integer> namespace : holders.storedReplicas().entrySet()) {
       for (FormedCluster cluster : formedSince) {
         List<String> missed = missedBy(cluster, holders, namespace.getValue());
-        if ((isSplit || holders.replicasOn(missed) >= namespace.getValue())
+        if ((isSplit || missed.size() >= namespace.getValue())
             && !context.dataLossOverride().covers(namespace.getKey())) {
           namespaces.add(namespace.getKey());
           pods.addAll(missed);
@@ -361,9 +303,7 @@ public final class DataLossDetector {
     List<String> namespaces =
         snapshot.storage().replicas().entrySet().stream()
             .filter(
-                replicas ->
-                    replicasOn(killed, snapshot, context.observed())
-                        >= (allStopped ? 1 : Math.max(1, replicas.getValue())))
+                replicas -> killed.size() >= (allStopped ? 1 : Math.max(1, replicas.getValue())))
             .map(Map.Entry::getKey)
             .filter(namespace -> !context.dataLossOverride().covers(namespace))
             .toList();

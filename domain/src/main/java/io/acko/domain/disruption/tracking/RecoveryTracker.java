@@ -48,15 +48,7 @@ final class RecoveryTracker {
     if (joined.isEmpty()) {
       return state;
     }
-    // Decide whether the replicas of a record are still known to be in different racks. A joining
-    // pod moves partitions, so that is no longer known if all holders are in one cluster. While a
-    // rack is away, no partition can move to that rack.
-    boolean keepsRacks =
-        before.storage().acrossRacks()
-            && clusters.stream()
-                .noneMatch(cluster -> cluster.pods().containsAll(holders.get().pods()));
-    return state.withHolders(
-        before.withMembersOf(snapshot(context, before.clusterKey(), joined), keepsRacks));
+    return state.withHolders(before.withMembersOf(snapshot(context, before.clusterKey(), joined)));
   }
 
   /**
@@ -103,7 +95,7 @@ final class RecoveryTracker {
         holders.pods().stream()
             .filter(pod -> !intact.contains(pod) || !cluster.pods().contains(pod))
             .toList();
-    return holders.replicasOn(missing) < RequiredMembers.protectedReplicas(holders).orElse(1);
+    return missing.size() < RequiredMembers.protectedReplicas(holders).orElse(1);
   }
 
   private static StableClusterSnapshot snapshot(

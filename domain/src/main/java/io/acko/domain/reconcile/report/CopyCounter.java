@@ -209,7 +209,7 @@ final class CopyCounter {
       return Optional.of("a full replica may lack writes");
     }
     List<String> lost = List.copyOf(state.lostNodes().keySet());
-    if (!lost.isEmpty() && DataLossDetector.mayHoldAllReplicas(lost, namespace, state, observed)) {
+    if (!lost.isEmpty() && DataLossDetector.mayHoldAllReplicas(lost, namespace, state)) {
       return Optional.of("all replicas of some records may have left");
     }
     boolean migrating =

@@ -155,9 +155,7 @@ final class DataProblems {
     List<String> withoutReplica =
         state.lastStable().stream()
             .flatMap(stable -> stable.storage().replicas().keySet().stream())
-            .filter(
-                namespace ->
-                    DataLossDetector.mayHoldAllReplicas(absent, namespace, state, input.observed()))
+            .filter(namespace -> DataLossDetector.mayHoldAllReplicas(absent, namespace, state))
             .toList();
     if (withoutReplica.isEmpty() && planned.isOnTrack()) {
       return Optional.empty();

@@ -18,6 +18,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -25,8 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds out whether losing one Kubernetes node, rack or zone would lose records. It uses the
- * partitions that each server of a stable cluster reports (ADR 0091).
+ * Finds out whether losing one Kubernetes node or zone would lose records or stop the service. It
+ * uses the partitions and the {@code min-cluster-size} that the servers of a stable cluster report.
  *
  * @param namespaces the replicas of each namespace; none unless the cluster is stable
  */
@@ -79,8 +80,8 @@ record ReplicaPlacement(ObservedCluster observed, Map<String, List<Replicas>> na
   }
 
   /**
-   * Returns the percentage of partitions that would be lost with each Kubernetes node and each
-   * zone; empty while a pod is missing or partitions migrate.
+   * Returns what the loss of each Kubernetes node and each zone would cause; empty while a pod is
+   * missing or partitions migrate.
    */
   Optional<FaultTolerance> faultTolerance() {
     if (namespaces.isEmpty()) {
@@ -91,15 +92,38 @@ record ReplicaPlacement(ObservedCluster observed, Map<String, List<Replicas>> na
     observed.status().faultTolerance().ifPresent(before -> zones.putAll(before.zones()));
     machines().forEach(node -> zones.put(node.host(), node.zone()));
     zones.keySet().retainAll(byNode.keySet());
-    SortedMap<String, Integer> byZone =
-        lost(namespaces.values(), pod -> zones.getOrDefault(machine(pod), ""));
+    Function<ObservedPod, String> zoneOf = pod -> zones.getOrDefault(machine(pod), "");
+    SortedMap<String, Integer> byZone = lost(namespaces.values(), zoneOf);
+    if (byZone.containsKey("")) {
+      byZone.clear();
+    }
     return Optional.of(
-        new FaultTolerance(byNode, byZone.containsKey("") ? new TreeMap<>() : byZone, zones));
+        new FaultTolerance(
+            byNode,
+            byZone,
+            outages(byNode.keySet(), ReplicaPlacement::machine),
+            outages(byZone.keySet(), zoneOf),
+            zones));
+  }
+
+  /** Returns the places without which too few servers would remain to form a cluster. */
+  private List<String> outages(Set<String> places, Function<ObservedPod, String> placeOf) {
+    List<ObservedPod> pods = observed.pods().stream().filter(ObservedPod::isServerStarted).toList();
+    int minimum =
+        pods.stream()
+            .flatMap(pod -> observed.node(pod.name()).known().stream())
+            .flatMap(node -> node.minClusterSize().stream())
+            .reduce(1, Math::max);
+    return places.stream()
+        .filter(
+            place ->
+                pods.stream().map(placeOf).filter(other -> !other.equals(place)).count() < minimum)
+        .toList();
   }
 
   /**
-   * Reports each Kubernetes node or rack that holds all replicas of some records, if the user could
-   * avoid that.
+   * Reports each Kubernetes node that holds all replicas of some records, if the user could avoid
+   * that.
    */
   List<Problem> problems() {
     ClusterSpec spec = observed.spec();
@@ -110,41 +134,33 @@ record ReplicaPlacement(ObservedCluster observed, Map<String, List<Replicas>> na
             .map(Map.Entry::getValue)
             .filter(replicas -> replicas.getFirst().hasCopies())
             .toList();
-    List<Problem> problems = new ArrayList<>();
     SortedMap<String, Integer> byNode = lost(valued, ReplicaPlacement::machine);
-    if (byNode.size() > 1 || machines().filter(node -> !node.controlPlane()).count() > 1) {
-      problems.addAll(
-          problems(Reason.REPLICAS_ON_ONE_NODE, valued, pod -> "Kubernetes node " + machine(pod)));
+    if (byNode.size() <= 1 && machines().filter(node -> !node.controlPlane()).count() <= 1) {
+      return List.of();
     }
-    if (spec.rackConfig().acrossRacks()) {
-      problems.addAll(problems(Reason.REPLICAS_IN_ONE_RACK, valued, pod -> "Rack " + pod.rack()));
-    }
-    return problems;
+    return byNode.entrySet().stream()
+        .filter(node -> node.getValue() > 0)
+        .map(node -> replicasOnOneNode(node.getKey(), node.getValue()))
+        .toList();
   }
 
-  private List<Problem> problems(
-      Reason reason, List<List<Replicas>> valued, Function<ObservedPod, String> placeOf) {
-    Map<String, String> pods =
+  private Problem replicasOnOneNode(String machine, int percentage) {
+    String place = "Kubernetes node " + machine;
+    String pods =
         observed.pods().stream()
-            .collect(
-                Collectors.groupingBy(
-                    placeOf, Collectors.mapping(ObservedPod::name, Collectors.joining(", "))));
-    return lost(valued, placeOf).entrySet().stream()
-        .filter(place -> place.getValue() > 0)
-        .map(
-            place ->
-                new Problem(
-                    reason,
-                    place.getKey(),
-                    "%s holds all replicas of %s%% of the partitions, in %s"
-                        .formatted(place.getKey(), place.getValue(), pods.get(place.getKey()))))
-        .toList();
+            .filter(pod -> machine(pod).equals(machine))
+            .map(ObservedPod::name)
+            .collect(Collectors.joining(", "));
+    return new Problem(
+        Reason.REPLICAS_ON_ONE_NODE,
+        place,
+        "%s holds all replicas of %s%% of the partitions, in %s"
+            .formatted(place, percentage, pods));
   }
 
   /**
    * Returns, for each place, the percentage of partitions that have all their replicas there. A
-   * place is a Kubernetes node, a rack or a zone. With several namespaces, the highest percentage
-   * counts.
+   * place is a Kubernetes node or a zone. With several namespaces, the highest percentage counts.
    */
   private static SortedMap<String, Integer> lost(
       Collection<List<Replicas>> namespaces, Function<ObservedPod, String> placeOf) {

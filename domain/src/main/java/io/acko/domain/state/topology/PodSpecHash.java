@@ -1,6 +1,5 @@
 package io.acko.domain.state.topology;
 
-import io.acko.domain.aerospike.config.PairedNodeIds;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
@@ -53,10 +52,6 @@ public final class PodSpecHash {
               below(RACKS, "zone", "region", "nodeName", "rackLabel")),
           new Input(
               "rackPodSpec", (_, rack) -> rack.podOverrides().document(), below(RACKS, "podSpec")),
-          new Input(
-              "nodeIds",
-              (spec, rack) -> JsonArray.ofTexts(PairedNodeIds.of(spec, rack)),
-              List.of("rackConfig.replicaPlacement")),
           new Input("volumes", PodSpecHash::volumes, inEachStorage("volumes")),
           new Input(
               "exporter",

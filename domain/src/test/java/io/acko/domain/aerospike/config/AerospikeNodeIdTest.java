@@ -7,12 +7,9 @@ import io.acko.domain.Doc;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.spec.Rack;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Every pod has a unique node id that survives its recreation. */
@@ -53,27 +50,6 @@ class AerospikeNodeIdTest {
       assertThat(ServerConfig.of(spec, spec.racks().getFirst()).render(names, spec, List.of()))
           .contains(own.replace(":", ""))
           .doesNotContain(AerospikeNodeId.PLACEHOLDER);
-    }
-  }
-
-  @Test
-  void pairedIdBelongsToOnePodWhateverTheRacks() {
-    Map<String, String> owners = new TreeMap<>();
-    for (String ids : List.of("1 2", "2 1", "1 2 3", "3 1 2", "1 2 3 4", "1 2 3 4 5")) {
-      ClusterSpec spec =
-          ClusterSpec.read(
-              Doc.of(
-                  "{rackConfig: {replicaPlacement: AcrossRacks, racks: [{id: "
-                      + ids.replace(" ", "}, {id: ")
-                      + "}]}}"));
-      for (Rack rack : spec.racks()) {
-        List<String> paired = PairedNodeIds.of(spec, rack);
-        assertThat(paired).isNotEmpty();
-        for (int ordinal = 0; ordinal < paired.size(); ordinal++) {
-          String pod = rack.id() + "-" + ordinal;
-          assertThat(owners.computeIfAbsent(paired.get(ordinal), _ -> pod)).isEqualTo(pod);
-        }
-      }
     }
   }
 }

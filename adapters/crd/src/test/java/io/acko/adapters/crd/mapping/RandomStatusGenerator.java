@@ -125,6 +125,8 @@ final class RandomStatusGenerator {
                 new FaultTolerance(
                     new TreeMap<>(Map.of("a", 0, "b", 34)),
                     new TreeMap<>(Map.of("z", 100)),
+                    List.of("b"),
+                    List.of("z"),
                     new TreeMap<>(Map.of("a", "", "b", text())))),
         some(() ->
                 new Problem(
@@ -219,8 +221,7 @@ final class RandomStatusGenerator {
     return new StorageSnapshot(
         new TreeMap<>(Map.of(text(), count())),
         new TreeMap<>(Map.of(text(), text())),
-        new TreeMap<>(Map.of(text(), text())),
-        count() % 2 == 0);
+        new TreeMap<>(Map.of(text(), text())));
   }
 
   private Disruption pendingDisruption() {

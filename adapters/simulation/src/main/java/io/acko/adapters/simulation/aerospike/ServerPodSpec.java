@@ -9,7 +9,6 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.PodFiles;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.domain.aerospike.config.PairedNodeIds;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.MigrationAgent;
 import io.acko.domain.spec.ObjectNames;
@@ -44,13 +43,7 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
         pod.key().name(),
         address(),
         pod.pod().node(),
-        PodFiles.addresses(pod, PodFiles.of(store, pod)),
-        pod.spec().list("initContainers").maps().stream()
-            .flatMap(container -> container.list("env").maps().stream())
-            .filter(one -> one.text("name").equals(Optional.of(PairedNodeIds.VARIABLE)))
-            .flatMap(one -> one.text("value").stream())
-            .findFirst()
-            .orElse(""));
+        PodFiles.addresses(pod, PodFiles.of(store, pod)));
   }
 
   /**

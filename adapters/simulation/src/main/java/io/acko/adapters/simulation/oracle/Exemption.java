@@ -43,9 +43,6 @@ public enum Exemption {
    */
   NO_MIN_CLUSTER_SIZE,
 
-  /** An update destroyed a stored record, because the minimum size allows the loss of a rack. */
-  RACK_LOSS_TOLERATED,
-
   /** An update destroyed a stored record before the operator could adjust the minimum size. */
   MEMBERSHIP_NOT_OBSERVED,
 

@@ -15,7 +15,6 @@ import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.adapters.simulation.oracle.Holders.Volume;
-import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.DisruptionState;
 import java.time.Duration;
 import java.time.Instant;
@@ -238,7 +237,7 @@ public final class HolderTracker implements Oracle, MeshListener {
         holders.areCoveredBy(present)
             || holders.absentFrom(present).stream().noneMatch(servers::containsKey);
     if (isStable(running) && (complete || hasDesiredSize(running))) {
-      setHolders(new Holders(present, replicas(running.getFirst()), policy.acrossRacks()));
+      setHolders(new Holders(present, replicas(running.getFirst())));
     }
 
     // A server refuses a min-cluster-size above its current cluster size, so the operator cannot
@@ -346,11 +345,7 @@ public final class HolderTracker implements Oracle, MeshListener {
   }
 
   private Volume volume(StoredObject pod, String pvcUid) {
-    return new Volume(
-        pod.key().name(),
-        pod.label(ObjectNames.RACK_LABEL).orElse(""),
-        pvcUid,
-        erasures.getOrDefault(pvcUid, 0));
+    return new Volume(pod.key().name(), pvcUid, erasures.getOrDefault(pvcUid, 0));
   }
 
   private static Stream<ConfBlock> persistentNamespaces(Server server) {

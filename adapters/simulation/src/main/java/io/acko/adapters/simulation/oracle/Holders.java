@@ -8,11 +8,10 @@ import java.util.stream.Stream;
  * of these PVCs is called a holder.
  *
  * @param replicas how many of the PVCs held each record
- * @param acrossRacks whether the replicas of a record were in different racks
  */
-record Holders(List<Volume> volumes, int replicas, boolean acrossRacks) {
+record Holders(List<Volume> volumes, int replicas) {
   /** The holders of a cluster that has stored nothing on PVCs. */
-  static final Holders NONE = new Holders(List.of(), 1, /* acrossRacks= */ false);
+  static final Holders NONE = new Holders(List.of(), 1);
 
   /**
    * The content of a pod's PVC.
@@ -20,28 +19,11 @@ record Holders(List<Volume> volumes, int replicas, boolean acrossRacks) {
    * @param erasures how often the PVC has been emptied. An emptied PVC has lost its records, so it
    *     counts as a different volume.
    */
-  record Volume(String pod, String rack, String pvcUid, int erasures) {}
+  record Volume(String pod, String pvcUid, int erasures) {}
 
   /** Returns whether these volumes are certain to have a copy of every record. */
   boolean areCoveredBy(List<Volume> present) {
-    List<Volume> absent = absentFrom(present);
-    return absent.size() < replicas
-        || (acrossRacks
-            && absent.size() < volumes.size()
-            && absent.stream().map(Volume::rack).distinct().count() == 1);
-  }
-
-  /**
-   * Returns whether the number of absent holders is at most the size of the largest rack. The
-   * absent holders may be in different racks.
-   */
-  boolean resemblesRackLoss(List<Volume> present) {
-    int absent = absentFrom(present).size();
-    return volumes.stream()
-        .anyMatch(
-            one ->
-                volumes.stream().filter(other -> other.rack().equals(one.rack())).count()
-                    >= absent);
+    return absentFrom(present).size() < replicas;
   }
 
   List<Volume> absentFrom(List<Volume> present) {
@@ -51,12 +33,12 @@ record Holders(List<Volume> volumes, int replicas, boolean acrossRacks) {
   /** Adds volumes to which migrations may have moved records since. */
   Holders with(List<Volume> more) {
     return new Holders(
-        Stream.concat(volumes.stream(), more.stream()).distinct().toList(), replicas, acrossRacks);
+        Stream.concat(volumes.stream(), more.stream()).distinct().toList(), replicas);
   }
 
   /** Leaves out volumes whose records the other holders have copied since. */
   Holders without(List<Volume> copied) {
     List<Volume> remaining = absentFrom(copied);
-    return new Holders(remaining, Math.min(replicas, remaining.size()), acrossRacks);
+    return new Holders(remaining, Math.min(replicas, remaining.size()));
   }
 }

@@ -18,24 +18,17 @@ import java.util.TreeSet;
  *
  * @param overridden whether the spec sets its own value, or the cluster hibernates or resumes
  * @param supported whether the cluster has the latest defaults and starts its pods in parallel
- * @param acrossRacks whether the cluster promises to survive the loss of a rack
  * @param expendable the Aerospike namespaces that are caches, or whose loss the user allows
  * @param replicationFactors the values that the spec sets, by Aerospike namespace
  */
 record MinimumPolicy(
     boolean overridden,
     boolean supported,
-    boolean acrossRacks,
     Set<String> expendable,
     Map<String, Integer> replicationFactors) {
   /** The policy before the cluster exists. */
   static final MinimumPolicy NONE =
-      new MinimumPolicy(
-          /* overridden= */ false,
-          /* supported= */ false,
-          /* acrossRacks= */ false,
-          Set.of(),
-          Map.of());
+      new MinimumPolicy(/* overridden= */ false, /* supported= */ false, Set.of(), Map.of());
 
   static MinimumPolicy of(StoredObject cluster, Collection<StoredObject> statefulSets) {
     JsonObject spec = ExpectedState.document(cluster);
@@ -61,12 +54,7 @@ record MinimumPolicy(
         !isOrdered(spec.map("podSpec"))
             && statefulSets.stream()
                 .allMatch(set -> hasLatestDefaults(set) && !isOrdered(set.spec()));
-    return new MinimumPolicy(
-        overridden,
-        supported,
-        spec.map("rackConfig").has("replicaPlacement", "AcrossRacks"),
-        expendable,
-        factors);
+    return new MinimumPolicy(overridden, supported, expendable, factors);
   }
 
   /** Returns whether the operator must protect this namespace, provided that it is on PVCs. */

@@ -160,9 +160,6 @@ public final class PartialUpdateOracle implements Oracle, MeshListener {
     if (!tracker.policy().protects(namespace) || holders.replicas() == 1) {
       return Optional.of(Exemption.NO_MIN_CLUSTER_SIZE);
     }
-    if (tracker.policy().acrossRacks() && holders.resemblesRackLoss(present)) {
-      return Optional.of(Exemption.RACK_LOSS_TOLERATED);
-    }
     if (tracker.minimumMayBeTooLow()) {
       return Optional.of(Exemption.MEMBERSHIP_NOT_OBSERVED);
     }

@@ -61,12 +61,11 @@ final class ChangeAndRevert {
 
   /** Changes the size, the image, a label or a configuration parameter. */
   private JsonObject other(JsonObject spec) {
-    int added = ClusterSpec.read(spec).rackConfig().acrossRacks() ? 2 : 1;
     return switch (random.nextInt(4)) {
       case 0 ->
           spec.with(
               "size",
-              JsonValue.of(Math.min(ClusterSpec.MAX_SIZE, added + spec.integer("size").orElse(1))));
+              JsonValue.of(Math.min(ClusterSpec.MAX_SIZE, 1 + spec.integer("size").orElse(1))));
       case 1 -> spec.with("image", JsonValue.of("aerospike:ce-8.1.2.99"));
       case 2 -> {
         JsonObject labels = JsonObject.EMPTY.with("excursion", JsonValue.of("yes"));

@@ -122,8 +122,8 @@ final class RandomCluster {
     if (scheduler.flag("cluster", "three machines", places.happens(0.2))) {
       env.kubernetes().setNodes(env.kubernetes().nodes().subList(0, 3));
     }
-    if (scheduler.flag("cluster", "paired", spec.racks() > 1 && places.happens(0.3))) {
-      spec.zones(true).acrossRacks(true).size(spec.size() + spec.size() % 2);
+    if (scheduler.flag("cluster", "zones", spec.racks() > 1 && places.happens(0.3))) {
+      spec.zones(true).size(spec.size() + spec.size() % 2);
     }
   }
 

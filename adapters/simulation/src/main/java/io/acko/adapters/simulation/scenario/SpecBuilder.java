@@ -24,7 +24,6 @@ public final class SpecBuilder {
   private int replicationFactor = 2;
   private boolean batches;
   private boolean zones;
-  private boolean acrossRacks;
   private List<String> namespaces = List.of("test");
   private String image = "aerospike:ce-8.1.1.1";
   private String registry = "";
@@ -113,12 +112,6 @@ public final class SpecBuilder {
   /** Sets whether each rack requires a zone. */
   SpecBuilder zones(boolean on) {
     zones = on;
-    return this;
-  }
-
-  /** Sets whether {@code replicaPlacement} is {@code AcrossRacks} whenever that is valid. */
-  SpecBuilder acrossRacks(boolean on) {
-    acrossRacks = on;
     return this;
   }
 
@@ -467,10 +460,6 @@ public final class SpecBuilder {
             .toList();
     return JsonObject.build()
         .putUnlessEmpty("racks", JsonArray.of(listed))
-        .putText(
-            "replicaPlacement",
-            Optional.of("AcrossRacks")
-                .filter(_ -> acrossRacks && racks > 1 && size % 2 == 0 && replicationFactor == 2))
         .put(
             "maxIgnorablePods",
             Optional.<JsonValue>of(JsonValue.of(maxIgnorablePods))

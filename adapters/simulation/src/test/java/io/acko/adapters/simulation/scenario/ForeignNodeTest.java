@@ -52,7 +52,7 @@ class ForeignNodeTest {
     ServerStartParameters ours = env.aerospike().server(FIRST).orElseThrow().startParameters();
     ServerStartParameters order =
         new ServerStartParameters(
-            ServerConf.unchecked(new PodConf(pod, OUTSIDE, "elsewhere", "", "").filledIn(file)),
+            ServerConf.unchecked(new PodConf(pod, OUTSIDE, "elsewhere", "").filledIn(file)),
             ours.hardwareId(),
             ours.build(),
             OUTSIDE,

@@ -329,21 +329,18 @@ class HistoryScenarioTest {
 
   @Test
   @Tag("full")
-  void pairedClusterSurvivesTheLossOfAZoneAfterChanges() {
-    spec.size(4).racks(2).zones(true);
+  void clusterSurvivesAZoneOnceItHasMoreReplicasThanPodsInThatZone() {
+    spec.size(6).racks(3).zones(true).pvcs(true);
     create();
-    assertThat(tolerance().lostWithZone().values()).anyMatch(percent -> percent > 0);
+    cluster.advance(A_WHILE);
+    assertThat(tolerance().outageWithoutZones()).hasSize(3);
+    assertThat(tolerance().summary()).contains("would stop serving without zone");
 
-    for (Runnable change :
-        List.<Runnable>of(
-            () -> spec.acrossRacks(true),
-            () -> spec.size(6),
-            () -> spec.racks(3),
-            () -> spec.size(4))) {
-      change.run();
-      converge();
-      assertThat(tolerance().lostWithZone().values()).containsOnly(0);
-    }
+    spec.replicationFactor(3);
+    converge();
+    cluster.advance(A_WHILE);
+    assertThat(tolerance().summary()).endsWith("survives the loss of any one zone");
+
     cluster.env().user().pods().stream()
         .filter(pod -> SimulatedKubernetes.zoneOf(pod.pod().node()).equals("east"))
         .forEach(new NodeFaults(cluster.env())::failNode);
@@ -384,7 +381,12 @@ class HistoryScenarioTest {
   void falseClaimOfFaultToleranceIsAViolation() {
     cluster.expectViolations("FaultToleranceOracle");
     FaultTolerance claim =
-        new FaultTolerance(new TreeMap<>(Map.of("host-a", 0)), new TreeMap<>(), new TreeMap<>());
+        new FaultTolerance(
+            new TreeMap<>(Map.of("host-a", 0)),
+            new TreeMap<>(),
+            List.of(),
+            List.of(),
+            new TreeMap<>());
     cluster
         .env()
         .operator()

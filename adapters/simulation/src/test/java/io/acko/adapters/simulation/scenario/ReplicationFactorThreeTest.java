@@ -48,10 +48,9 @@ class ReplicationFactorThreeTest {
     assertThat(cluster.awaitReady().records().written()).isPositive();
   }
 
-  /** Seed 1400095: of three nodes, the one without a partner holds everything at either factor. */
   @Test
   void thirdReplicaWaitsForRoomOnThePresentNodesDespiteAScaleDown() {
-    cluster.spec().size(4).racks(2).acrossRacks(true);
+    cluster.spec().size(4);
     cluster.start().fill(0.5).advance(Duration.ofMinutes(1));
 
     cluster.edit(spec -> spec.size(3).replicationFactor(3)).advance(Duration.ofMinutes(3));

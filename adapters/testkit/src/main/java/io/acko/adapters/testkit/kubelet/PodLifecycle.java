@@ -5,13 +5,11 @@ import io.acko.adapters.simulation.aerospike.conf.PodConf;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.adapters.simulation.aerospike.conf.StartupError;
 import io.acko.adapters.testkit.aerospike.ServerLaunchSettings;
-import io.acko.domain.aerospike.config.PairedNodeIds;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.spec.ObjectNames;
 import io.fabric8.kubernetes.api.model.Container;
-import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Probe;
 import java.io.IOException;
@@ -198,17 +196,7 @@ final class PodLifecycle {
   }
 
   private PodConf placeholders(Pod pod) {
-    return new PodConf(
-        pod.getMetadata().getName(),
-        address,
-        nodeAddress,
-        mountedAnnotation(pod),
-        pod.getSpec().getInitContainers().stream()
-            .flatMap(container -> container.getEnv().stream())
-            .filter(one -> one.getName().equals(PairedNodeIds.VARIABLE))
-            .map(EnvVar::getValue)
-            .findFirst()
-            .orElse(""));
+    return new PodConf(pod.getMetadata().getName(), address, nodeAddress, mountedAnnotation(pod));
   }
 
   /**

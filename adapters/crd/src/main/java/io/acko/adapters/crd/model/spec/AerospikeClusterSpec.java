@@ -71,8 +71,8 @@ public record AerospikeClusterSpec(
         @Nullable StorageSpec storage,
     @JsonPropertyDescription(
             "Racks, with one StatefulSet each. Racks control where the pods are scheduled. "
-                + "All replicas of a record can be in one rack, unless replicaPlacement is "
-                + "AcrossRacks. If unset, the cluster has one rack with ID 0.")
+                + "All replicas of a record can be in one rack, unless the rack has fewer pods "
+                + "than there are replicas. If unset, the cluster has one rack with ID 0.")
         @Nullable RackConfigSpec rackConfig,
     @JsonPropertyDescription(
             "Addresses that the Aerospike nodes advertise to clients and to each other. "

@@ -58,11 +58,4 @@ record RackConfigSpec(
             "Maximum number or percentage of a rack's pods to restart at the same time. "
                 + "Overrides spec.rollingUpdateBatchSize.")
         @SchemaFrom(type = IntOrString.class)
-        @Nullable JsonNode rollingUpdateBatchSize,
-    @JsonPropertyDescription(
-            "With AcrossRacks (experimental), the two replicas of every record are in "
-                + "different racks. It needs at least two racks, replication factor 2 and an even "
-                + "spec.size. With AcrossRacks, every change of the list of racks restarts the "
-                + "pods. Defaults to Any.")
-        @SchemaFrom(type = SchemaEnums.ReplicaPlacement.class)
-        @Nullable String replicaPlacement) {}
+        @Nullable JsonNode rollingUpdateBatchSize) {}

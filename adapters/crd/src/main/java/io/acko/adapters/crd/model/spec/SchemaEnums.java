@@ -48,13 +48,6 @@ public final class SchemaEnums {
     REFILL
   }
 
-  enum ReplicaPlacement {
-    @JsonProperty("Any")
-    ANY,
-    @JsonProperty("AcrossRacks")
-    ACROSS_RACKS
-  }
-
   enum ServiceType {
     @JsonProperty("ClusterIP")
     CLUSTER_IP,

@@ -104,9 +104,9 @@ public record AerospikeClusterStatus(
     @JsonPropertyDescription("The newest completed backup. Absent if the cluster has none.")
         Optional<LastBackupStatus> lastBackup,
     @JsonPropertyDescription(
-            "How much data the cluster would lose if one Kubernetes node or zone were lost, "
-                + "according to the partition maps of the servers. Absent while a pod is missing "
-                + "or partitions migrate.")
+            "Whether the cluster would stop serving, and how much data it would lose, if one "
+                + "Kubernetes node or zone were lost, according to the servers. Absent while a pod "
+                + "is missing or partitions migrate.")
         Optional<FaultToleranceStatus> faultTolerance,
     @JsonPropertyDescription(
             "Complete copies of each Aerospike namespace, by name. Absent before the cluster was first stable, and during hibernation.")

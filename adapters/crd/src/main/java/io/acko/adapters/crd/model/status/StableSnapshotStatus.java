@@ -23,9 +23,7 @@ record StableSnapshotStatus(
         Map<String, Integer> replicas,
     @JsonPropertyDescription("IDs of the server containers, by pod name.")
         Map<String, String> containers,
-    @JsonPropertyDescription("UIDs of the PVCs, by PVC name.") Map<String, String> pvcs,
-    @JsonPropertyDescription("Whether no rack held two replicas of a partition.")
-        boolean acrossRacks) {
+    @JsonPropertyDescription("UIDs of the PVCs, by PVC name.") Map<String, String> pvcs) {
 
   static StableSnapshotStatus of(StableClusterSnapshot stable) {
     return new StableSnapshotStatus(
@@ -34,8 +32,7 @@ record StableSnapshotStatus(
         mapValues(stable.pods(), Uid::text),
         stable.storage().replicas(),
         stable.storage().containers(),
-        stable.storage().pvcs(),
-        stable.storage().acrossRacks());
+        stable.storage().pvcs());
   }
 
   StableClusterSnapshot toDomain() {
@@ -44,6 +41,6 @@ record StableSnapshotStatus(
         mapValues(pods, Uid::new),
         startTime,
         new StorageSnapshot(
-            new TreeMap<>(replicas), new TreeMap<>(containers), new TreeMap<>(pvcs), acrossRacks));
+            new TreeMap<>(replicas), new TreeMap<>(containers), new TreeMap<>(pvcs)));
   }
 }

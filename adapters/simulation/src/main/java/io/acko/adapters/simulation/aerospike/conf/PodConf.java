@@ -7,17 +7,13 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Substitutes a pod's values for the placeholders in the configuration, like the init container.
  *
  * @param advertisedAddresses the pod's advertised-addresses annotation
- * @param pairedIds the Aerospike node IDs of the rack's pods by ordinal, separated by spaces; empty
- *     unless replicas are placed across racks (see {@code PairedNodeIds})
  */
-public record PodConf(
-    String pod, String address, String node, String advertisedAddresses, String pairedIds) {
+public record PodConf(String pod, String address, String node, String advertisedAddresses) {
   private static final Pattern ADDRESS_PLACEHOLDER =
       Pattern.compile("\\bMY_(ALTERNATE_)?ACCESS_(ADDRESS|PORT)\\b");
 
@@ -87,11 +83,7 @@ public record PodConf(
       return AerospikeNodeId.PLACEHOLDER;
     }
     int ordinal = Integer.parseInt(numbers.group(2));
-    return Stream.of(pairedIds.split(" ", -1))
-        .filter(id -> !id.isEmpty())
-        .skip(ordinal)
-        .findFirst()
-        .orElse(new AerospikeNodeId(Integer.parseInt(numbers.group(1)), ordinal).text());
+    return new AerospikeNodeId(Integer.parseInt(numbers.group(1)), ordinal).text();
   }
 
   /**

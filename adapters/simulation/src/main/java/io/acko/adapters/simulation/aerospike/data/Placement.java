@@ -2,7 +2,6 @@ package io.acko.adapters.simulation.aerospike.data;
 
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,6 @@ public final class Placement {
   private static final long PRIME = 0x100000001b3L;
   private static final int LONG_BYTES = 8;
   private static final int INT_BYTES = 4;
-  private static final int SAMPLE = 1024;
 
   /** The three lowest bits of a sort key, which hold the node's index in {@code succession}. */
   private static final long INDEX_BITS = 7;
@@ -53,29 +51,6 @@ public final class Placement {
     return Arrays.stream(sorted)
         .map(number -> succession.get((int) (number & INDEX_BITS)))
         .toList();
-  }
-
-  /**
-   * Returns the partition count of the fullest node divided by the mean, such as 1.5 for 50% above
-   * the mean.
-   *
-   * <p>Node IDs normally have different hashes. The distribution then counts as even, and the
-   * result is 1.
-   *
-   * <p>With {@code replicaPlacement: AcrossRacks}, the operator deliberately gives two pods in
-   * different racks IDs with the same hash (see {@code PairedNodeIds}). Such nodes are neighbours
-   * in every node sequence, so that one holds the replicas of the other. The ratio is computed only
-   * if the cluster has such a pair.
-   */
-  public double imbalance(int replicas) {
-    if (Arrays.stream(nodeHashes).distinct().count() == nodeHashes.length) {
-      return 1;
-    }
-
-    return (double) Collections.max(held(SAMPLE, replicas).values())
-        * nodeHashes.length
-        / SAMPLE
-        / Math.min(replicas, nodeHashes.length);
   }
 
   /** Returns how many of the partitions 0 to {@code partitions - 1} each node holds. */

@@ -3,11 +3,9 @@ package io.acko.adapters.simulation.aerospike.server;
 import io.acko.adapters.simulation.aerospike.data.BulkRecords;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.data.PartitionTable;
-import io.acko.adapters.simulation.aerospike.data.Placement;
 import io.acko.adapters.simulation.aerospike.data.SystemMetadata.Module;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
@@ -96,8 +94,7 @@ final class NamespaceSupervisor {
    *
    * <p>If the node has {@link BulkRecords}, its own usage counts. Otherwise its own usage would
    * mislead, because the model's few partitions are spread far less evenly than the 4,096
-   * partitions of a real cluster. The check then uses the mean usage of the nodes, multiplied by
-   * {@link #imbalance}.
+   * partitions of a real cluster. The check then uses the mean usage of the nodes.
    */
   private boolean hasReached(
       String threshold, ToDoubleFunction<StorageUsage> percent, List<NodeNamespace> members) {
@@ -108,22 +105,11 @@ final class NamespaceSupervisor {
       return percent.applyAsDouble(StorageUsage.of(server, data)) >= setting(threshold);
     }
     return members.stream()
-                .map(member -> StorageUsage.of(server, member))
-                .mapToDouble(percent)
-                .average()
-                .orElse(0)
-            * imbalance(members)
+            .map(member -> StorageUsage.of(server, member))
+            .mapToDouble(percent)
+            .average()
+            .orElse(0)
         >= setting(threshold);
-  }
-
-  /**
-   * Returns the factor by which the fullest node exceeds the mean. It uses the replication factor
-   * of the partition table, because a newly configured factor moves no record before the next
-   * rebalance.
-   */
-  private double imbalance(List<NodeNamespace> members) {
-    return new Placement(members.stream().map(member -> member.node().id()).toList())
-        .imbalance(Objects.requireNonNull(data.partitionTable()).replicas());
   }
 
   /**

@@ -82,9 +82,6 @@ scenes:
     like: plain
     spec:
       rackConfig: {racks: [{id: 1}, {id: 2}]}
-  even-racks:
-    like: racks
-    spec: {size: 4}
   batches:
     like: plain
     spec:
@@ -306,7 +303,6 @@ values:
 
   cluster.spec.rackConfig.maxIgnorablePods: {scene: batches, to: [1, "40%"]}
   cluster.spec.rackConfig.namespaces: {to: [[test]]}
-  cluster.spec.rackConfig.replicaPlacement: {scene: even-racks}
   cluster.spec.rackConfig.rollingUpdateBatchSize: {scene: batches, to: [2, "50%"]}
   cluster.spec.rackConfig.racks[].aerospikeConfig: {to: [{service: {proto-fd-idle-ms: 70000}}]}
   cluster.spec.rackConfig.racks[].id: {to: [3], at: "spec.rackConfig.racks[2].id"}
