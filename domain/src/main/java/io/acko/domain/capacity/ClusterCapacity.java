@@ -148,6 +148,7 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSuppor
                     load.records(),
                     load.dataBytes(),
                     load.indexBytes(),
+                    load.large(),
                     load.sets(),
                     /* evictable= */ false,
                     Optional.empty())

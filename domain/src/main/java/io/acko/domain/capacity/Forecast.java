@@ -91,7 +91,8 @@ public record Forecast(List<Usage> usages) {
    * distributions.
    */
   private static double withMargin(double share, Load load) {
-    double variance = share * (1 - share) * (1.0 / PARTITIONS + 1 / Math.max(1, load.records()));
+    double records = Math.clamp(load.records(), 1, load.large().fewest());
+    double variance = share * (1 - share) * (1.0 / PARTITIONS + 1 / records);
     return Math.min(1, share + STANDARD_DEVIATIONS * Math.sqrt(variance)) * GROWTH;
   }
 }

@@ -11,6 +11,7 @@ import java.util.TreeMap;
  * replication factor is. A forecast multiplies it by a node's share to get that node's usage.
  *
  * @param indexBytes the primary, set and secondary indexes
+ * @param large what the mean size of the records may hide
  * @param sets the amount of data in each Aerospike set
  * @param evictable false only if it is known that no record has a TTL
  * @param evictionCutoff the last record eviction removed the records that expire before this time;
@@ -20,6 +21,7 @@ public record Load(
     double records,
     double dataBytes,
     double indexBytes,
+    LargeRecords large,
     Map<String, OfSet> sets,
     boolean evictable,
     Optional<Instant> evictionCutoff) {
@@ -38,6 +40,7 @@ public record Load(
         (double) records,
         (double) dataBytes,
         (double) records * INDEX_ENTRY_BYTES,
+        LargeRecords.NONE,
         Map.of(),
         /* evictable= */ true,
         Optional.empty());
@@ -51,6 +54,7 @@ public record Load(
         records * factor,
         dataBytes * factor,
         indexBytes * factor,
+        large,
         scaled,
         evictable,
         evictionCutoff);
@@ -60,7 +64,13 @@ public record Load(
   Load plusBytes(double bytes) {
     double factor = dataBytes > 0 ? 1 + bytes / dataBytes : 1;
     return new Load(
-        records * factor, dataBytes + bytes, indexBytes * factor, sets, evictable, evictionCutoff);
+        records * factor,
+        dataBytes + bytes,
+        indexBytes * factor,
+        large,
+        sets,
+        evictable,
+        evictionCutoff);
   }
 
   /**
@@ -76,12 +86,13 @@ public record Load(
         records + surplus.records,
         dataBytes + surplus.dataBytes,
         indexBytes + surplus.indexBytes,
+        dataBytes >= surplus.dataBytes ? large : other.large,
         allSets,
         evictable || (other.evictable && surplus.records > 0),
         evictionCutoff);
   }
 
   Load withoutCutoff() {
-    return new Load(records, dataBytes, indexBytes, sets, evictable, Optional.empty());
+    return new Load(records, dataBytes, indexBytes, large, sets, evictable, Optional.empty());
   }
 }

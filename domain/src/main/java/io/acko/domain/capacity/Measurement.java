@@ -35,9 +35,6 @@ final class Measurement {
    */
   private static final double MAX_UNCOUNTED = 0.05;
 
-  /** The default of {@code max-record-size}. */
-  private static final double LARGE_RECORD_BYTES = 1 << 20;
-
   private final ObservedCluster observed;
   private final List<String> members;
   private final Instant now;
@@ -138,18 +135,20 @@ final class Measurement {
                             set,
                             new Load.OfSet((double) usage.records(), (double) usage.dataBytes()),
                             Load.OfSet::plus)));
+    double oneReplica = oneReplicaOf(name, nodes);
     Load allCopies =
         new Load(
             sum(nodes, ObservedNamespace::objects),
             sum(nodes, one -> one.storage().usedBytes()),
             sum(nodes, one -> one.storage().contents().indexBytes()),
+            LargeRecords.in(nodes, oneReplica, isHeld()),
             sets,
             nodes.stream().anyMatch(Measurement::mayHaveTtls),
             nodes.stream()
                 .map(one -> one.storage().evictionCutoff())
                 .max(Instant::compareTo)
                 .filter(now::isBefore));
-    return allCopies.times(oneReplicaOf(name, nodes));
+    return allCopies.times(oneReplica);
   }
 
   /**
@@ -161,26 +160,40 @@ final class Measurement {
     // two of three nodes have reported.
     double withSilentNodes = Math.max(1, max(nodes, ObservedNamespace::clusterSize) / nodes.size());
     double records = sum(nodes, ObservedNamespace::masterObjects) * withSilentNodes;
-    boolean isHeld = servers.stream().anyMatch(server -> server.info().holdsMigrations());
-    if (servers.size() < members.size() && !isHeld) {
+    if (servers.size() < members.size() && !isHeld()) {
       // An absent member may have the only copy of some records.
       records =
           Math.max(records, status(name).map(NamespaceStatus::records).orElse(0L).doubleValue());
     }
     // Each record has one master, so the factor is the number of masters divided by all copies.
     double byMasters = records / Math.max(1, sum(nodes, ObservedNamespace::objects));
-    if (isHeld) {
+    if (isHeld()) {
       // While migrations are paused, only the records that clients write get a new replica. They
       // may be the small ones, so their number says nothing about bytes. Assume that no record has
       // a new replica yet.
-      double replicas =
-          Math.min(members.size(), max(nodes, ObservedNamespace::configuredReplicationFactor));
-      return Math.max(byMasters, members.size() / (replicas * nodes.size()));
+      int size = sizeBeforeHold();
+      double replicas = Math.min(size, max(nodes, ObservedNamespace::configuredReplicationFactor));
+      return Math.max(byMasters, size / (replicas * nodes.size()));
     }
     if (sum(nodes, one -> one.partitions().migrating()) > 0) {
       return byMasters;
     }
     return Math.max(byMasters, withSilentNodes / max(nodes, ObservedNamespace::replicationFactor));
+  }
+
+  private boolean isHeld() {
+    return servers.stream().anyMatch(server -> server.info().holdsMigrations());
+  }
+
+  /**
+   * Returns the number of nodes over which the records were spread when a hold began. The members
+   * do not always include the absent pod, for example if {@code maxIgnorablePods} excludes it. The
+   * amount of data must not depend on that.
+   */
+  private int sizeBeforeHold() {
+    int lastStable =
+        observed.storedState().disruption().lastStable().map(one -> one.pods().size()).orElse(0);
+    return Math.max(members.size(), lastStable);
   }
 
   /**
@@ -265,7 +278,9 @@ final class Measurement {
     // truncation the whole fall counts. Otherwise expirations may have caused the fall, and each
     // delete explains at most one large record.
     double explainedFall =
-        contents.truncated() ? fall : Math.min(fall, deletes * LARGE_RECORD_BYTES);
+        contents.truncated()
+            ? fall
+            : Math.min(fall, deletes * ObservedContents.DEFAULT_MAX_RECORD_BYTES);
     double deleted = Math.max(deletes * recordBytes, explainedFall);
     boolean mayFillRoom =
         status(name).isEmpty()

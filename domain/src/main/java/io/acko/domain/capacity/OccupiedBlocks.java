@@ -23,7 +23,7 @@ public record OccupiedBlocks(double liveBytes, double overheadBytes) {
   /** Estimates the blocks after migrations have left the node with this load. */
   OccupiedBlocks migratedTo(Load load, NamespaceLimits limits) {
     double data = load.dataBytes();
-    double fill = fillWhenWritten(load);
+    double fill = Math.min(fillWhenWritten(load), load.large().leastFill());
     double leastOverhead = (double) limits.leastOverheadBytes();
     // Records that arrive fill new blocks, and the gaps in the old blocks remain.
     double withPresentGaps =
@@ -63,7 +63,8 @@ public record OccupiedBlocks(double liveBytes, double overheadBytes) {
 
   /**
    * Returns the fraction of a newly written block that records fill. For example, two records of 3
-   * MiB fill 0.75 of it. Only the mean size of the records is known.
+   * MiB fill 0.75 of it. This estimate uses only the mean size of the records; see {@link
+   * LargeRecords}.
    */
   static double fillWhenWritten(Load load) {
     if (load.records() <= 0 || load.dataBytes() <= 0) {

@@ -67,7 +67,14 @@ public final class TighterLimits {
     SortedMap<String, Load.OfSet> sets = new TreeMap<>();
     limits.quotas().keySet().forEach(set -> sets.put(set, new Load.OfSet(1, 1)));
     Load record =
-        new Load(1, 1, Load.INDEX_ENTRY_BYTES, sets, /* evictable= */ true, Optional.empty());
+        new Load(
+            1,
+            1,
+            Load.INDEX_ENTRY_BYTES,
+            LargeRecords.NONE,
+            sets,
+            /* evictable= */ true,
+            Optional.empty());
     NodeCapacity node =
         new NodeCapacity(
             "any",

@@ -172,6 +172,7 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
         value("evicted_objects").orElse(0L),
         hasTruncatedSet || isPositive("truncate_lut"),
         bytesSinceTruncation(sets),
+        value("max-record-size").orElse(ObservedContents.DEFAULT_MAX_RECORD_BYTES),
         Collections.unmodifiableSortedMap(usage));
   }
 

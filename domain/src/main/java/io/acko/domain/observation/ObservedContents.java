@@ -19,6 +19,7 @@ import java.util.SortedMap;
  * @param truncated whether the namespace or one of its sets was truncated
  * @param bytesSinceTruncation the bytes that the truncated sets, or the truncated namespace, hold
  *     now
+ * @param maxRecordBytes {@code max-record-size}, which limits the records that clients write
  */
 public record ObservedContents(
     boolean inMemory,
@@ -29,7 +30,11 @@ public record ObservedContents(
     long evictions,
     boolean truncated,
     long bytesSinceTruncation,
+    long maxRecordBytes,
     SortedMap<String, SetUsage> sets) {
+  /** The default of {@code max-record-size}. */
+  public static final long DEFAULT_MAX_RECORD_BYTES = 1L << 20;
+
   /** The usage of an Aerospike set on the node, and its quotas. A quota of 0 means no limit. */
   public record SetUsage(long records, long dataBytes, long recordQuota, long byteQuota) {}
 }

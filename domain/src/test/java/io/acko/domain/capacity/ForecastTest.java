@@ -274,6 +274,7 @@ class ForecastTest {
             RECORDS,
             DATA,
             INDEXES,
+            LargeRecords.NONE,
             Map.of(SET, new Load.OfSet(RECORDS, DATA)),
             true,
             hasCutoff ? Optional.of(Clusters.NOON) : Optional.empty());

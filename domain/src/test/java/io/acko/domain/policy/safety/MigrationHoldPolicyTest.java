@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.info.MigrationRequest;
+import io.acko.domain.capacity.ClusterCapacity;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
@@ -19,10 +20,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MigrationHoldPolicyTest {
   private static final String POD = "demo-0-2";
   private static final String USED = "namespace/test/data_used_pct";
+  private static final String FREE_BLOCKS = "namespace/test/storage-engine.file[0].free_wblocks";
   private static final Duration UNLIMITED = MigrationSettings.NO_DEADLINE;
 
   private final TestCluster cluster = TestCluster.stable(3).withAgents().reporting(USED, "55");
@@ -150,6 +153,70 @@ class MigrationHoldPolicyTest {
     assertThat(annotations(cluster)).isEmpty();
   }
 
+  /** Each of 123 records takes a block, and a node has 120 writable blocks. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 5, 600, 100_000})
+  void tinyRecordsDoNotHideTheBlocksThatLargeRecordsNeed(int tiny) {
+    storeLargeRecords(cluster, 82, tiny);
+    assertThat(annotations(cluster)).containsExactly("unlimited", "unlimited", "unlimited");
+
+    holdWithoutLastPod(cluster.toldToHold(UNLIMITED));
+    assertThat(annotations(storeLargeRecords(cluster, 82, tiny))).isEmpty();
+
+    assertThat(annotations(storeLargeRecords(cluster, 60, tiny))).containsExactly("0", "0");
+  }
+
+  /** The mean share of three nodes fits, but so few records can be spread unevenly. */
+  @Test
+  void tinyRecordsDoNotShrinkTheMarginWithWhichTheHoldBegan() {
+    TestCluster four = storeLargeRecords(TestCluster.stable(4).withAgents(), 77, 0);
+    assertThat(annotations(four)).hasSize(4).containsOnly("unlimited");
+
+    holdWithout("demo-0-3", four.toldToHold(UNLIMITED));
+
+    assertThat(annotations(storeLargeRecords(four, 77, 100_000))).isEmpty();
+    assertThat(annotations(storeLargeRecords(four, 55, 100_000))).containsExactly("0", "0", "0");
+  }
+
+  @Test
+  void holdEndsOnceLargeRecordsHaveMoreRoom() {
+    holdWithoutLastPod(cluster.toldToHold(UNLIMITED));
+    storeLargeRecords(cluster, 82, 600)
+        .reporting("namespace/test/storage-engine.filesize", String.valueOf(2L << 30))
+        .reporting(FREE_BLOCKS, String.valueOf(256 - 84));
+
+    assertThat(annotations(cluster)).containsExactly("0", "0");
+  }
+
+  /** Four nodes have 45% each in dense blocks, so three nodes would have 60%. */
+  @Test
+  void raisedRecordLimitAloneCausesNoHold() {
+    TestCluster four =
+        storeLargeRecords(TestCluster.stable(4).withAgents(), 58, 1_000_000).reporting(USED, "45");
+
+    assertThat(annotations(four)).isEmpty();
+  }
+
+  /** Half of the bytes in the blocks are gaps, which the copied records will not have. */
+  @ParameterizedTest
+  @ValueSource(strings = {"1048576", "2097152"})
+  void gapsAreNotMistakenForRecordsThatTheLimitForbids(String limit) {
+    storeLargeRecords(cluster, 78, 100_000).reporting("namespace/test/max-record-size", limit);
+
+    assertThat(annotations(cluster)).isEmpty();
+  }
+
+  @Test
+  void amountOfDataDoesNotDependOnWhetherTheAbsentPodIsIgnored() {
+    holdWithoutLastPod(cluster.toldToHold(UNLIMITED));
+    cluster
+        .reporting("namespace/test/master_objects", "50000")
+        .reporting("namespace/test/objects", "99000");
+
+    assertThat(dataBytes(List.of("demo-0-0", "demo-0-1")))
+        .isEqualTo(dataBytes(List.of("demo-0-0", "demo-0-1", POD)));
+  }
+
   @Test
   void holdContinuesWhileTheUsageIsUnknown() {
     holdWithoutLastPod(cluster.toldToHold(UNLIMITED));
@@ -164,9 +231,35 @@ class MigrationHoldPolicyTest {
         cluster.withSpec(TestCluster.changed(cluster.spec())), Duration.ofMinutes(1));
   }
 
+  private double dataBytes(List<String> members) {
+    return ClusterCapacity.of(cluster.observed(), members, cluster.now())
+        .known()
+        .map(capacity -> capacity.loads().get("test"))
+        .orElseThrow()
+        .dataBytes();
+  }
+
+  /** Gives each node a file of 1 GiB with these numbers of records of 4.3 MB and of 64 bytes. */
+  private static TestCluster storeLargeRecords(TestCluster cluster, int large, int tiny) {
+    return cluster
+        .reporting("namespace/test/max-record-size", "8388608")
+        .reporting("namespace/test/storage-engine", "device")
+        .reporting("namespace/test/storage-engine.file[0]", "/a")
+        .reporting("namespace/test/storage-engine.filesize", String.valueOf(1L << 30))
+        .reporting(FREE_BLOCKS, String.valueOf(128 - 2 - large))
+        .reporting(
+            "namespace/test/data_used_bytes", String.valueOf(large * 4_300_000L + tiny * 64L))
+        .reporting("namespace/test/objects", String.valueOf(large + tiny))
+        .reporting("namespace/test/master_objects", String.valueOf((large + tiny) / 2));
+  }
+
   private static void holdWithoutLastPod(TestCluster cluster) {
+    holdWithout(POD, cluster);
+  }
+
+  private static void holdWithout(String pod, TestCluster cluster) {
     cluster
-        .without(POD)
+        .without(pod)
         .joined("B0B")
         .reporting(USED, "55")
         .reporting("statistics/migrate_partitions_remaining", "2700")
