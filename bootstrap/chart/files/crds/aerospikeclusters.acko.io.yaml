@@ -6176,6 +6176,12 @@ spec:
                             description: "Effective replication factors, by Aerospike\
                               \ namespace."
                             type: "object"
+                          sources:
+                            description: "Pods that each have the only copy of some\
+                              \ records, until the other pods have received them."
+                            items:
+                              type: "string"
+                            type: "array"
                           startTime:
                             description: "Time at which this stable state was first\
                               \ observed."
@@ -6306,6 +6312,12 @@ spec:
                             description: "Effective replication factors, by Aerospike\
                               \ namespace."
                             type: "object"
+                          sources:
+                            description: "Pods that each have the only copy of some\
+                              \ records, until the other pods have received them."
+                            items:
+                              type: "string"
+                            type: "array"
                           startTime:
                             description: "Time at which this stable state was first\
                               \ observed."

@@ -4,6 +4,7 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.tracking.DisruptionStateTracker;
 import io.acko.domain.failure.Reading;
@@ -63,6 +64,9 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A small mutable cluster in which a test controls every observed value. */
 public final class TestCluster {
@@ -357,7 +361,7 @@ public final class TestCluster {
   private final TreeMap<String, Integer> replicas = new TreeMap<>();
 
   /** The replication factor of the running nodes, which may differ from the spec. */
-  private final int copies;
+  private int copies;
 
   private ClusterSpec spec;
   private ClusterStatus status = ClusterStatus.NONE;
@@ -387,7 +391,15 @@ public final class TestCluster {
 
   /** Returns an up-to-date cluster that has been stable for an hour. */
   public static TestCluster stable(ClusterSpec spec) {
-    TestCluster world = fresh(spec);
+    return stable(fresh(spec));
+  }
+
+  /** Like the other method, with nodes that report this replication factor. */
+  public static TestCluster stable(ClusterSpec spec, int copies) {
+    return stable(new TestCluster(withReplicationFactor(spec, copies), copies).started());
+  }
+
+  private static TestCluster stable(TestCluster world) {
     TreeMap<String, Uid> names = new TreeMap<>();
     world.pods.forEach((name, pod) -> names.put(name, new Uid(pod.uid)));
     StableClusterSnapshot lastStable =
@@ -395,11 +407,11 @@ public final class TestCluster {
     return world
         .operatorState(
             PersistedOperatorState.EMPTY.withDisruption(state -> state.withStable(lastStable)))
-        .withStorageRecorded();
+        .withHistoryUpdated();
   }
 
-  /** Adds the current containers and PVCs to the stable snapshot, as a reconcile does. */
-  private TestCluster withStorageRecorded() {
+  /** Records the present pods, containers and PVCs, as a reconcile does before any check. */
+  public TestCluster withHistoryUpdated() {
     return operatorState(DisruptionStateTracker.update(observed(), now()));
   }
 
@@ -435,12 +447,15 @@ public final class TestCluster {
 
   /** Returns a cluster that has never been observed stable. */
   public static TestCluster fresh(ClusterSpec spec) {
-    TestCluster world = new TestCluster(spec);
-    world.rebuild();
-    for (RackStatefulSet set : RackTopology.of(world.observed()).statefulSets()) {
-      set.pods().forEach(name -> world.addPod(name, set.id(), KEY));
+    return new TestCluster(spec).started();
+  }
+
+  private TestCluster started() {
+    rebuild();
+    for (RackStatefulSet set : RackTopology.of(observed()).statefulSets()) {
+      set.pods().forEach(name -> addPod(name, set.id(), KEY));
     }
-    return world.observedGeneration(1);
+    return observedGeneration(1);
   }
 
   /** Adds an up-to-date pod that is a stable member. */
@@ -480,6 +495,12 @@ public final class TestCluster {
   /** Sets a value in the responses of all nodes that answer. */
   public TestCluster reporting(String fact, String value) {
     pods.values().forEach(pod -> pod.responses.ifPresent(facts -> facts.set(fact, value)));
+    return this;
+  }
+
+  /** Sets the replication factor that the nodes report after the next {@link #joined}. */
+  public TestCluster withCopies(int factor) {
+    copies = factor;
     return this;
   }
 
@@ -549,7 +570,7 @@ public final class TestCluster {
     for (RackStatefulSet set : RackTopology.of(observed()).statefulSets()) {
       set.pods().forEach(pod -> PvcFixtures.of(set.object(), pod).forEach(this::withObject));
     }
-    return operatorState().disruption().lastStable().isPresent() ? withStorageRecorded() : this;
+    return operatorState().disruption().lastStable().isPresent() ? withHistoryUpdated() : this;
   }
 
   public TestCluster withoutObject(ObjectRef ref) {
@@ -632,8 +653,24 @@ public final class TestCluster {
 
   /** Accepts data loss in these namespaces for the current change. */
   public TestCluster allowDataLoss(String... namespaces) {
+    return accept(Loss.RECORDS, namespaces);
+  }
+
+  /** Accepts one kind of loss in these namespaces for the current change, and nothing else. */
+  public TestCluster accept(Loss loss, String... namespaces) {
     String id = DataLossOverride.of(observed().resource()).changeId();
-    return annotate(DataLossOverride.ANNOTATION, DataLossOverride.value(List.of(namespaces), id));
+    List<String> entries =
+        Stream.of(namespaces).flatMap(name -> loss.entries(name).stream()).toList();
+    return annotate(DataLossOverride.ANNOTATION, DataLossOverride.value(entries, id));
+  }
+
+  /** Runs the command with which a message offers to accept a loss. */
+  public TestCluster acceptOffer(String message) {
+    Matcher offer = Pattern.compile("allow-data-loss=([^@]+@[0-9a-f]+)").matcher(message);
+    if (!offer.find()) {
+      throw new AssertionError("no offer in: " + message);
+    }
+    return annotate(DataLossOverride.ANNOTATION, offer.group(1));
   }
 
   public TestCluster operatorState(PersistedOperatorState storedState) {

@@ -5,17 +5,19 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.ChangeImpact;
 import io.acko.domain.aerospike.diff.ConfigChangeSet;
 import io.acko.domain.aerospike.diff.ParameterChange;
+import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.spec.Rack;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.MetadataStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.ReplicatedStorage;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -39,24 +41,24 @@ public final class ChangeRiskAnalyzer {
   public List<ChangeRisk> of(List<PodImpact> pods, List<ConfigChangeImpact> configuration) {
     configuration.forEach(
         impact -> impact.change().map(ConfigChangeSet::changes).ifPresent(this::changes));
-    List<NamespaceDurability> now = storageOf(before);
-    for (NamespaceDurability data : now) {
-      // If the change raises the replication factor, the running nodes get it before any pod stops.
-      boolean getsReplicas =
-          before.size() > 1 && storageOf(desired).stream().anyMatch(data::hasFewerReplicasThan);
-      if (data.replicas() == 1 && !getsReplicas) {
-        removals(data, select(pods, PodImpact.Action.REMOVE));
-        restarts(data, select(pods, PodImpact.Action.RESTART));
-      }
-    }
-    for (NamespaceDurability data : storageOf(desired)) {
-      if (data.replicas() == 1) {
-        now.stream()
-            .filter(data::hasFewerReplicasThan)
-            .findFirst()
-            .ifPresent(_ -> lastReplica(data));
-      }
-    }
+    Map<String, Integer> now = replicas(before);
+    Map<String, Integer> next = replicas(desired);
+    now.forEach(
+        (namespace, replicas) -> {
+          // If the change raises the replication factor, the running nodes get it before any pod
+          // stops.
+          boolean getsReplicas = before.size() > 1 && next.getOrDefault(namespace, 1) > 1;
+          if (replicas == 1 && !getsReplicas) {
+            removals(namespace, select(pods, PodImpact.Action.REMOVE));
+            restarts(namespace, select(pods, PodImpact.Action.RESTART));
+          }
+        });
+    next.forEach(
+        (namespace, replicas) -> {
+          if (replicas == 1 && now.getOrDefault(namespace, 1) > 1) {
+            lastReplica(namespace);
+          }
+        });
     hibernation(select(pods, PodImpact.Action.HIBERNATE));
     ServerConfig.minClusterSize(desired).ifPresent(this::lowerMinimum);
     // The running pods keep their old conflict-resolution-policy until they restart, so both specs
@@ -144,27 +146,22 @@ public final class ChangeRiskAnalyzer {
     }
   }
 
-  private void removals(NamespaceDurability data, List<String> removed) {
+  private void removals(String namespace, List<String> removed) {
     if (!removed.isEmpty()) {
       addDataRisk(
-          data,
+          namespace,
           "has replication factor 1: the records on " + String.join(", ", removed) + " are lost");
     }
   }
 
-  private void restarts(NamespaceDurability data, List<String> restarted) {
+  private void restarts(String namespace, List<String> restarted) {
     if (restarted.isEmpty()) {
       return;
     }
-    Optional<String> cause =
-        Stream.of(
-                NonPersistentNamespaces.causes(before, names),
-                NonPersistentNamespaces.onPlannedRestart(before, desired, names))
-            .flatMap(causes -> Optional.ofNullable(causes.get(data.namespace())).stream())
-            .findFirst();
+    Optional<String> cause = RecordHolders.lossBySpec(before, desired, names, namespace);
     if (cause.isPresent()) {
       addDataRisk(
-          data,
+          namespace,
           "has replication factor 1 and "
               + cause.get()
               + ": each restart permanently loses that pod's records");
@@ -173,38 +170,36 @@ public final class ChangeRiskAnalyzer {
     found.add(
         new ChangeRisk(
             ChangeRisk.Type.DOWNTIME,
-            "namespace " + data.namespace(),
+            "namespace " + namespace,
             "has replication factor 1: a pod's records are unavailable while it restarts, and"
                 + " are kept on its PVC"));
     if (before.size() > 1) {
       addDataRisk(
-          data,
+          namespace,
           "has replication factor 1: a client's update of an unavailable record goes to another"
               + " node, and the stored version can replace it when the pod returns, so the restart"
               + " waits until you allow data loss");
     }
   }
 
-  private void lastReplica(NamespaceDurability data) {
+  private void lastReplica(String namespace) {
     addDataRisk(
-        data,
+        namespace,
         "drops to replication factor 1: "
-            + (data.persistent()
+            + (RecordHolders.lossBySpec(desired, desired, names, namespace).isEmpty()
                 ? "a pod's records are unavailable while it is down, and lost if its PVC is lost"
                 : "a pod that restarts or fails permanently loses its records"));
   }
 
-  private void addDataRisk(NamespaceDurability data, String what) {
-    addDataLoss("namespace " + data.namespace(), what);
+  private void addDataRisk(String namespace, String what) {
+    addDataLoss("namespace " + namespace, what);
   }
 
-  /** Returns the distinct namespace storage settings of all racks. */
-  private List<NamespaceDurability> storageOf(ClusterSpec spec) {
-    List<NamespaceDurability> all = new ArrayList<>();
-    for (Rack rack : spec.racks()) {
-      all.addAll(NamespaceDurability.of(ServerConfig.of(spec, rack), spec, rack, names));
-    }
-    return all.stream().distinct().toList();
+  /** Returns the replicas of each namespace, which are at most as many as the pods. */
+  private static Map<String, Integer> replicas(ClusterSpec spec) {
+    Map<String, Integer> replicas = new TreeMap<>(ReplicationFactors.of(spec).byNamespace());
+    replicas.replaceAll((_, factor) -> Math.min(factor, Math.max(1, spec.size())));
+    return replicas;
   }
 
   private static List<String> select(List<PodImpact> pods, PodImpact.Action action) {

@@ -2,6 +2,7 @@ package io.acko.application.plan;
 
 import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.state.storage.DeletedRecords;
@@ -60,7 +61,8 @@ public final class DeletedRecordRisks {
           "lacks the pods or the room for all replicas during a refill, so the pods keep their storage and deleted records can return. Add a pod first. If you force the refill instead, a crash during it can lose records"
               + (simulated
                   ? ""
-                  : ". Before you apply the change, " + DataLossOverride.of(resource).hint(kept)));
+                  : ". Before you apply the change, "
+                      + DataLossOverride.of(resource).hint(kept, Loss.CRASH_DURING_REFILL)));
     }
     // If a namespace has too few pods for a refill and was not reported above, the user has allowed
     // data loss for it.

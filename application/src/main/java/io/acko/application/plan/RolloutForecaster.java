@@ -191,8 +191,7 @@ public final class RolloutForecaster {
       String where = "namespace " + breach.namespace();
       String figure = step.circumstances() + ": it would " + breach.describe();
       boolean isAllowedLimit =
-          step.change() == Assessment.Change.LIMITS
-              && context.dataLossOverride().covered().contains(breach.namespace());
+          step.change() == Assessment.Change.LIMITS && context.dataLossOverride().covers(breach);
       if (breach.evicts() && !isCache(breach.namespace())) {
         risks.add(
             new ChangeRisk(
@@ -224,7 +223,7 @@ public final class RolloutForecaster {
    * spec until the user allows the loss.
    */
   private ChangeRisk.Type evictionType(String namespace, boolean isGuarded) {
-    return isGuarded && !context.dataLossOverride().covers(namespace)
+    return isGuarded && !context.dataLossOverride().coversEvictions(namespace)
         ? ChangeRisk.Type.NEEDS_CONSENT
         : ChangeRisk.Type.DATA_LOSS;
   }

@@ -125,7 +125,7 @@ final class RolloutWalk {
     // possible, the first reconcile already reports a wait.
     for (Usage breach : step.breaches()) {
       if (breach.limit() == Limit.EVICTION_CUTOFF
-          && !context.dataLossOverride().covers(breach.namespace())) {
+          && !context.dataLossOverride().coversEvictions(breach.namespace())) {
         step = step.withoutCutoff(breach.namespace());
       }
     }

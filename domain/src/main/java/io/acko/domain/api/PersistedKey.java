@@ -30,7 +30,7 @@ public enum PersistedKey {
       "an AerospikeCluster",
       Writer.USER,
       "Accepts the loss of records in the listed Aerospike namespaces for one change. The "
-          + "value is NAMESPACE,NAMESPACE@CHANGE_ID. Apply the change first, then run the command"
+          + "value is NAMESPACE[:LOSS],...@CHANGE_ID. Apply the change first, then run the command"
           + " that acko status shows. The consent expires when the change is complete or the spec"
           + " changes again."),
   APPROVE_CANARY(

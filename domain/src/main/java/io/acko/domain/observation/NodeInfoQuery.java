@@ -119,6 +119,7 @@ public record NodeInfoQuery(int size) {
         statistics.bool("cluster_integrity"),
         statistics.bool("cluster_is_member"),
         statistics.ids("cluster_duplicate_nodes"),
+        statistics.number("heartbeat_connections"),
         stability(first));
   }
 

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
  * @param member false for a node without a cluster
  * @param duplicateIds {@code cluster_duplicate_nodes}: the IDs that several nodes use. A node with
  *     such an ID cannot join a cluster
+ * @param connections {@code heartbeat_connections}: about one for each node that this node reaches,
+ *     whether or not they have formed a cluster
  * @param stability the {@code cluster-stable} response for the number of queried nodes
  */
 public record ObservedMembership(
@@ -25,6 +27,7 @@ public record ObservedMembership(
     Reading<Boolean> integrity,
     Reading<Boolean> member,
     Reading<String> duplicateIds,
+    Reading<Integer> connections,
     Reading<ClusterStableResponse> stability) {
 
   /** The value of {@code cluster_key} on a node without a cluster. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * What the safety checks need to know about the cluster's past.
@@ -74,16 +75,15 @@ public record DisruptionState(
   }
 
   /**
-   * Returns the pods that hold the records of a namespace. With one replica, these are always the
-   * pods of the last stable cluster, because the other nodes cannot recover a missing pod's
-   * records.
+   * Returns the {@code spec.replicas} that a StatefulSet needs to run every pod that may have
+   * current records. These are the members of the last stable cluster, and the pods that have
+   * joined since.
    */
-  public Optional<StableClusterSnapshot> holdersOf(String namespace) {
-    return lastStable.map(
-        stable ->
-            stable.storage().replicas().getOrDefault(namespace, 1) > 1
-                ? holders.orElse(stable)
-                : stable);
+  public int replicasOf(String statefulSet) {
+    return Stream.concat(lastStable.stream(), holders.stream())
+        .mapToInt(snapshot -> snapshot.replicasOf(statefulSet))
+        .max()
+        .orElse(0);
   }
 
   /** Adds lost nodes. A node that is already listed keeps its entry. */

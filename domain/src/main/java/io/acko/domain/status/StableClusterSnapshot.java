@@ -4,6 +4,7 @@ import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
 import java.time.Instant;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -14,20 +15,33 @@ import java.util.TreeMap;
  * @param pods the UIDs of the member pods, by name
  * @param since when this state was first observed
  * @param storage where the records were
+ * @param sources the pods that each have the only copy of some records, until the pods that have
+ *     joined them have received these records. Empty for a stable cluster
  */
 public record StableClusterSnapshot(
-    String clusterKey, SortedMap<String, Uid> pods, Instant since, StorageSnapshot storage) {
+    String clusterKey,
+    SortedMap<String, Uid> pods,
+    Instant since,
+    StorageSnapshot storage,
+    List<String> sources) {
+  /** Creates a snapshot without sources. */
+  public StableClusterSnapshot(
+      String clusterKey, SortedMap<String, Uid> pods, Instant since, StorageSnapshot storage) {
+    this(clusterKey, pods, since, storage, List.of());
+  }
+
   /** Creates a snapshot of the membership only. */
   public StableClusterSnapshot(String clusterKey, SortedMap<String, Uid> pods, Instant since) {
     this(clusterKey, pods, since, StorageSnapshot.EMPTY);
   }
 
   public StableClusterSnapshot withStorage(StorageSnapshot other) {
-    return new StableClusterSnapshot(clusterKey, pods, since, other);
+    return new StableClusterSnapshot(clusterKey, pods, since, other, sources);
   }
 
   public StableClusterSnapshot {
     pods = ImmutableSortedMap.copyOf(pods);
+    sources = List.copyOf(sources);
   }
 
   /**
@@ -48,16 +62,35 @@ public record StableClusterSnapshot(
     return clusterKey.equals(other.clusterKey) && pods.equals(other.pods);
   }
 
-  /** Adds pods that have joined. */
+  /** Adds the pods of the other snapshot. A pod that is in both keeps its present entries. */
   public StableClusterSnapshot withMembersOf(StableClusterSnapshot joined) {
     return new StableClusterSnapshot(
         clusterKey,
-        union(pods, joined.pods),
+        union(joined.pods, pods),
         since,
         new StorageSnapshot(
             storage.replicas(),
-            union(storage.containers(), joined.storage.containers()),
-            union(storage.pvcs(), joined.storage.pvcs())));
+            union(joined.storage.containers(), storage.containers()),
+            union(joined.storage.pvcs(), storage.pvcs())),
+        sources);
+  }
+
+  /**
+   * Returns a snapshot in which the pods of {@code joined} receive their records from these
+   * sources. Every other pod is left out. A partition that has migrated has the replicas that the
+   * joined pods report.
+   */
+  public StableClusterSnapshot copiedFrom(List<String> holders, StableClusterSnapshot joined) {
+    SortedMap<String, Uid> kept = new TreeMap<>(pods);
+    kept.keySet().retainAll(holders);
+    SortedMap<String, String> containers = new TreeMap<>(storage.containers());
+    containers.keySet().retainAll(holders);
+    SortedMap<String, String> pvcs = new TreeMap<>(storage.pvcs());
+    pvcs.keySet().removeIf(pvc -> holders.stream().noneMatch(pod -> pvc.endsWith("-" + pod)));
+    StorageSnapshot copied =
+        new StorageSnapshot(union(storage.replicas(), joined.storage.replicas()), containers, pvcs);
+    return new StableClusterSnapshot(clusterKey, kept, since, copied, holders)
+        .withMembersOf(joined);
   }
 
   private static <T> SortedMap<String, T> union(

@@ -7,6 +7,7 @@ import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.checks.FailedSafetyCheck;
 import io.acko.domain.disruption.checks.SafetyCheck;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.tracking.DisruptionStateTracker;
 import io.acko.domain.observation.PodProblem;
@@ -86,7 +87,7 @@ class BrokenPodRefillTest {
     cluster.joined("C0C");
     assertThat(blockers()).containsExactly(SafetyCheck.OTHERS_HOLD_RECORDS);
 
-    cluster.allowDataLoss("test");
+    cluster.accept(Loss.onlyOn(List.of(PEER, "demo-0-2")), "test");
     assertThat(plan()).isPresent();
   }
 

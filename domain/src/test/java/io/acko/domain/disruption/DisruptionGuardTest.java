@@ -183,10 +183,10 @@ class DisruptionGuardTest {
   void overrideDoesNotCoverLaterNamespace() {
     DataLossOverride override =
         DataLossOverride.of(TestCluster.stable(3).allowDataLoss("cache, ").observed().resource());
-    assertThat(override.covers("cache")).isTrue();
-    assertThat(override.covers("cache2")).isFalse();
-    assertThat(override.covers("")).isFalse();
-    assertThat(override.covers("*")).isFalse();
+    assertThat(override.covers("cache", DataLossOverride.Loss.RECORDS)).isTrue();
+    assertThat(override.covers("cache2", DataLossOverride.Loss.RECORDS)).isFalse();
+    assertThat(override.covers("", DataLossOverride.Loss.RECORDS)).isFalse();
+    assertThat(override.covers("*", DataLossOverride.Loss.RECORDS)).isFalse();
   }
 
   @Test
@@ -204,7 +204,7 @@ class DisruptionGuardTest {
                     .responses()
                     .set("namespace/test/replication-factor", "3")
                     .set("namespace/test/effective_replication_factor", "3"));
-    assertThat(examine(cluster, both)).isInstanceOf(SafetyResult.Safe.class);
+    assertThat(examine(cluster.withHistoryUpdated(), both)).isInstanceOf(SafetyResult.Safe.class);
   }
 
   @Test
@@ -412,7 +412,7 @@ class DisruptionGuardTest {
         for (int i = 0; i < waiting; i++) {
           cluster.pod("demo-1-" + i).server(ServerContainerState.ABSENT);
         }
-        cluster.joined("5EEE");
+        cluster.joined("5EEE").withHistoryUpdated();
         boolean open = examine(cluster, restart("demo-1-3")) instanceof SafetyResult.Safe;
         // A single node proves nothing, however many pods may be ignored.
         assertThat(open)
@@ -514,7 +514,7 @@ class DisruptionGuardTest {
   void roundsIgnorablePercentageDown() {
     TestCluster cluster = TestCluster.stable(ignoring(4, JsonValue.of("25%")));
     cluster.pod("demo-1-0").server(ServerContainerState.ABSENT);
-    cluster.joined("5EEE");
+    cluster.joined("5EEE").withHistoryUpdated();
     assertThat(examine(cluster, restart("demo-1-3"))).isInstanceOf(SafetyResult.Safe.class);
     TestCluster less = TestCluster.stable(ignoring(4, JsonValue.of("24%")));
     less.pod("demo-1-0").server(ServerContainerState.ABSENT);

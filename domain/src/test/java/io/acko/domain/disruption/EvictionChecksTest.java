@@ -7,7 +7,6 @@ import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.EvictionChecks;
 import io.acko.domain.disruption.checks.SafetyResult;
-import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.RestartReason;
@@ -115,14 +114,14 @@ class EvictionChecksTest {
   @ParameterizedTest
   @ValueSource(strings = {NEAR_THRESHOLD, "effective_replication_factor=1", "objects=500"})
   void consentOrADeclaredCacheLetsTheDrainGoOn(String risk) {
-    TestCluster cluster = reporting(TestCluster.stable(3), risk);
+    TestCluster cluster = reporting(TestCluster.stable(3), risk).withHistoryUpdated();
     ClusterSpec cache =
         ClusterSpec.read(
             cluster.spec().document().overlaidBy(Doc.of("{lifecycle: {cacheNamespaces: [test]}}")));
 
     assertThat(checks(cluster).evictableMembers(1)).isZero();
-    assertThat(checks(cluster).refusal().orElseThrow()).contains(DataLossOverride.ANNOTATION);
-    assertThat(checks(cluster.copy().allowDataLoss("test")).evictableMembers(1)).isOne();
+    String refusal = checks(cluster).refusal().orElseThrow();
+    assertThat(checks(cluster.copy().acceptOffer(refusal)).evictableMembers(1)).isOne();
     assertThat(checks(cluster.withSpec(cache)).evictableMembers(1)).isOne();
   }
 

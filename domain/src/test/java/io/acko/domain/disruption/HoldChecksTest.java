@@ -10,6 +10,7 @@ import io.acko.domain.disruption.checks.EvictionChecks;
 import io.acko.domain.disruption.checks.FailedSafetyCheck;
 import io.acko.domain.disruption.checks.SafetyCheck;
 import io.acko.domain.disruption.checks.SafetyResult;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.RestartReason;
@@ -66,7 +67,7 @@ class HoldChecksTest {
   @Test
   void evictionAtTheEndOfAHoldNeedsConsentOrACache() {
     assertRefused(evicting("{}"), SafetyCheck.NO_RECORDS_EVICTED, "evict-used-pct");
-    assertThat(blockers(evicting("{}").allowDataLoss("test"), RESTART)).isEmpty();
+    assertThat(blockers(evicting("{}").accept(Loss.EVICTED_RECORDS, "test"), RESTART)).isEmpty();
     assertThat(blockers(evicting("{lifecycle: {cacheNamespaces: [test]}}"), RESTART)).isEmpty();
   }
 

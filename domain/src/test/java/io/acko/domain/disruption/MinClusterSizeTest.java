@@ -37,7 +37,6 @@ class MinClusterSizeTest {
     assertThat(minimum(stable(Clusters.spec(3)))).as("in memory").isOne();
     assertThat(minimum(stable(edited("{lifecycle: {cacheNamespaces: [test]}}")))).isOne();
     assertThat(minimum(stable(edited("{podSpec: {podManagementPolicy: OrderedReady}}")))).isOne();
-    assertThat(minimum(stable(Clusters.persistent(3)).allowDataLoss("test"))).isOne();
   }
 
   @Test

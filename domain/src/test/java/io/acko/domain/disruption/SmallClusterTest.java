@@ -8,6 +8,7 @@ import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.FailedSafetyCheck;
 import io.acko.domain.disruption.checks.SafetyResult;
 import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.json.JsonParser;
 import io.acko.domain.json.JsonPrinter;
@@ -156,7 +157,8 @@ class SmallClusterTest {
     cluster.pod(POD).server(ServerContainerState.RUNNING);
     cluster.reconcile();
     cluster.allowDataLoss("test").later(Duration.ofSeconds(10)).reconcile();
-    assertThat(DataLossOverride.of(cluster.observed().resource()).covers("test")).isTrue();
+    assertThat(DataLossOverride.of(cluster.observed().resource()).covers("test", Loss.RECORDS))
+        .isTrue();
 
     cluster.pod(POD).server(ServerContainerState.READY);
     cluster.later(Duration.ofSeconds(10)).reconcile();

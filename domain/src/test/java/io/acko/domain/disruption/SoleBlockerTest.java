@@ -112,7 +112,7 @@ class SoleBlockerTest {
 
   @Test
   void restartWaitsUntilNodesNoticeReplacedPod() {
-    TestCluster cluster = TestCluster.stable(3);
+    TestCluster cluster = TestCluster.stable(Clusters.spec(3), 3);
     cluster.addPod(OTHER, 0, TestCluster.KEY);
 
     assertBlockedOnlyBy(SafetyCheck.KEY_CHANGED, cluster, RESTART);
@@ -123,7 +123,8 @@ class SoleBlockerTest {
     TestCluster cluster = stable(Clusters.spec(3), "{lifecycle: {canary: true}}");
     cluster.withSpec(TestCluster.changed(cluster.spec())).addPod(OTHER, 0, "5EEE");
 
-    assertBlockedOnlyBy(SafetyCheck.CANARY_APPROVED, cluster.joined("5EEE"), RESTART);
+    assertBlockedOnlyBy(
+        SafetyCheck.CANARY_APPROVED, cluster.joined("5EEE").withHistoryUpdated(), RESTART);
   }
 
   @Test
@@ -189,15 +190,13 @@ class SoleBlockerTest {
   }
 
   @Test
-  void podLostBeforeItsRecordsWereReplicatedIsNotReplaced() {
+  void podLostBeforeItsNamespaceWasOnAllPodsIsNotReplaced() {
     TestCluster cluster = withLostTarget(Clusters.spec(3));
     StableClusterSnapshot stable = cluster.operatorState().disruption().lastStable().orElseThrow();
-    StorageSnapshot singleReplica =
+    StorageSnapshot withoutNamespace =
         new StorageSnapshot(
-            new TreeMap<>(Map.of("test", 1)),
-            stable.storage().containers(),
-            stable.storage().pvcs());
-    changeState(cluster, state -> state.withStable(stable.withStorage(singleReplica)));
+            new TreeMap<>(), stable.storage().containers(), stable.storage().pvcs());
+    changeState(cluster, state -> state.withStable(stable.withStorage(withoutNamespace)));
 
     assertBlockedOnlyBy(SafetyCheck.WAS_REPLICATED, cluster, REPLACE_LOST_POD);
   }

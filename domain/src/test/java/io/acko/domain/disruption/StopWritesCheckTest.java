@@ -11,6 +11,7 @@ import io.acko.domain.disruption.checks.FailedSafetyCheck;
 import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.disruption.checks.SafetyCheck;
 import io.acko.domain.disruption.checks.SafetyResult;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.SafetyContext;
@@ -169,7 +170,7 @@ class StopWritesCheckTest {
     TestCluster cluster = recovered(OTHER);
 
     assertThat(blockers(cluster)).containsExactly(SafetyCheck.REPLICAS_COMPLETE);
-    assertThat(blockers(cluster.copy().allowDataLoss("test"))).isEmpty();
+    assertThat(blockers(cluster.copy().accept(Loss.UNREPLICATED_WRITES, "test"))).isEmpty();
     assertThat(blockers(running(ON_PVC, "objects=666").operatorState(cluster.operatorState())))
         .as("with Keep")
         .isEmpty();
@@ -268,7 +269,9 @@ class StopWritesCheckTest {
 
   @Test
   void fullNodeThatStallsMigrationsRestartsWithoutItsRefill() {
-    TestCluster cluster = running(REFILL, OUT_OF_BLOCKS).allowDataLoss("test");
+    TestCluster cluster =
+        running(REFILL, OUT_OF_BLOCKS)
+            .accept(new Loss(List.of(":refill", ":unreplicated")), "test");
 
     assertThat(refilled(cluster)).containsExactly("test");
     assertThat(refilled(migrating(cluster).later(Duration.ofSeconds(30)))).isEmpty();

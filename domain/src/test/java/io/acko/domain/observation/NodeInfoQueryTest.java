@@ -71,6 +71,7 @@ class NodeInfoQueryTest {
     "statistics, cluster_integrity, membership.integrity",
     "statistics, cluster_is_member, membership.member",
     "statistics, cluster_duplicate_nodes, membership.duplicateIds",
+    "statistics, heartbeat_connections, membership.connections",
     "statistics, migrate_allowed, migrations.allowed",
     "statistics, migrate_partitions_remaining, migrations.partitionsRemaining",
     "statistics, uptime, host.uptime",
@@ -130,7 +131,7 @@ class NodeInfoQueryTest {
   void failedStatisticsMakesAllItsValuesUnknown() {
     server.put("statistics", "ERROR:9:timeout");
     assertThat(observe().membership().unknown()).contains("statistics returned ERROR:9:timeout");
-    assertThat(unknown(observe())).hasSize(12);
+    assertThat(unknown(observe())).hasSize(13);
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
@@ -58,8 +59,8 @@ class NamespaceSectionsTest {
   void consentAppliesToTheNamespace() {
     TestCluster cluster = TestCluster.stable(spec);
 
-    assertThat(safety(cluster).allowsTotalDataLoss()).isFalse();
-    assertThat(safety(cluster.allowDataLoss("test")).allowsTotalDataLoss()).isTrue();
+    assertThat(safety(cluster).acceptsInAllNamespaces(Loss.RECORDS)).isFalse();
+    assertThat(safety(cluster.allowDataLoss("test")).acceptsInAllNamespaces(Loss.RECORDS)).isTrue();
   }
 
   private static SafetyContext safety(TestCluster cluster) {

@@ -3,6 +3,7 @@ package io.acko.domain.admission.rules;
 import static io.acko.domain.admission.rules.FieldCheck.ifTrue;
 
 import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.PodSettings.ManagementPolicy;
@@ -62,14 +63,14 @@ final class HibernationRules {
     DataLossOverride override = override(before, after);
     Map<String, String> lost =
         new TreeMap<>(NonPersistentNamespaces.causes(after.cluster(), after.names()));
-    lost.keySet().removeIf(override::covers);
+    lost.keySet().removeIf(name -> override.covers(name, Loss.RECORDS));
     String causes =
         lost.entrySet().stream()
             .map(one -> one.getKey() + " " + one.getValue())
             .collect(Collectors.joining(", "));
     String remedy =
         generation(before).isPresent()
-            ? override.hint(lost.keySet())
+            ? override.hint(lost.keySet(), Loss.RECORDS)
             : "to accept the data loss, list them in the annotation "
                 + DataLossOverride.ANNOTATION
                 + " with the change ID that the cluster reports";
@@ -94,7 +95,7 @@ final class HibernationRules {
         after.names().cluster(),
         generation(before).isPresent()
             ? value
-            : DataLossOverride.value(DataLossOverride.namespacesIn(value), id),
+            : DataLossOverride.value(DataLossOverride.entriesIn(value), id),
         id,
         after.cluster().lifecycle().cacheNamespaces());
   }

@@ -57,7 +57,7 @@ public final class BrokenPodRefills {
     if (context.nodes().size() < context.members().size()) {
       return List.copyOf(risks.values());
     }
-    List<String> failures = context.dataLossOverride().failures(risks);
+    List<String> failures = NodeLossChecks.unlessAccepted(context, risks);
     return failures.isEmpty() && !pod.server().isKnownToBeDown()
         ? List.of(
             "the server of " + pod.name() + " may run; the refill begins when it has failed again")

@@ -3,6 +3,7 @@ package io.acko.domain.disruption.checks;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.Usage;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.FullNodes;
 import io.acko.domain.disruption.facts.MigrationHold;
@@ -114,7 +115,7 @@ public final class CapacityChecks {
           .breaches(Limit.Outcome.EVICTS)
           .forEach((name, breach) -> risks.computeIfAbsent(name, _ -> assessment.explain(breach)));
     }
-    return risks.isEmpty() ? List.of() : context.dataLossOverride().failures(risks);
+    return context.dataLossOverride().failures(risks, _ -> Loss.EVICTED_RECORDS);
   }
 
   static List<String> checkCapacity(SafetyContext context, Reading<List<Assessment>> forecast) {

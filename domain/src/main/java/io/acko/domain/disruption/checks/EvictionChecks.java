@@ -1,5 +1,6 @@
 package io.acko.domain.disruption.checks;
 
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.MigrationHold;
@@ -11,15 +12,12 @@ import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.status.Disruption;
-import io.acko.domain.status.DisruptionState;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
@@ -145,7 +143,7 @@ public final class EvictionChecks {
                 .formatted(pod, name, deleted.getFirst().object().ref().name()));
       }
     }
-    return unlessAccepted(risks);
+    return unlessAccepted(risks, Loss.onlyOn(List.of(pod)));
   }
 
   /**
@@ -162,15 +160,13 @@ public final class EvictionChecks {
                 risks.put(name, "namespace " + name + " has replication factor 1 in the spec");
               }
             });
-    return unlessAccepted(risks);
+    return unlessAccepted(risks, Loss.UPDATES);
   }
 
-  private Optional<FailedSafetyCheck> unlessAccepted(SortedMap<String, String> risks) {
-    return risks.isEmpty()
-        ? Optional.empty()
-        : context.dataLossOverride().failures(risks).stream()
-            .findFirst()
-            .map(message -> new FailedSafetyCheck(SafetyCheck.REPLICA_AVAILABLE, message));
+  private Optional<FailedSafetyCheck> unlessAccepted(SortedMap<String, String> risks, Loss loss) {
+    return context.dataLossOverride().failures(risks, _ -> loss).stream()
+        .findFirst()
+        .map(message -> new FailedSafetyCheck(SafetyCheck.REPLICA_AVAILABLE, message));
   }
 
   /**
@@ -202,7 +198,9 @@ public final class EvictionChecks {
         && DisruptionGuard.stableKey(others).isPresent()
         && others.members().stream()
             .allMatch(name -> others.pod(name).filter(ObservedPod::ready).isPresent())
-        && holdEveryRecord(others);
+        && !NodeLossChecks.mayHaveLostAllReplicas(others)
+        && ReplicationFactors.of(others.spec()).namespaces().stream()
+            .noneMatch(name -> IncompleteReplicas.forbidRefill(others, name));
   }
 
   private boolean isBroken(ObservedPod pod) {
@@ -218,34 +216,11 @@ public final class EvictionChecks {
 
   /**
    * Returns whether the operator itself may be about to stop a pod. A disruption that has started
-   * does not count, because its pods are already recorded as lost nodes, which {@link
-   * #holdEveryRecord} counts.
+   * does not count, because its pods are already recorded as lost nodes.
    */
   private boolean mayStopAnotherPod() {
     return context.operatorState().hibernation().isPresent()
         || context.operatorState().journal().entries().stream()
             .anyMatch(entry -> entry.stage() != Disruption.Stage.STARTED);
-  }
-
-  /**
-   * Returns whether the pods that are not broken together hold every record. The pods that are
-   * broken, or were lost since the cluster was last stable, must be fewer than the replicas. Also,
-   * no remaining node may lack writes. Namespaces whose loss the user accepts are not checked.
-   */
-  private static boolean holdEveryRecord(SafetyContext others) {
-    DisruptionState state = others.operatorState().disruption();
-    Set<String> gone = new TreeSet<>(state.lostNodes().keySet());
-    gone.addAll(others.targets());
-    Map<String, Integer> replicas =
-        state
-            .lastStable()
-            .<Map<String, Integer>>map(stable -> stable.storage().replicas())
-            .orElse(Map.of());
-    return ReplicationFactors.of(others.spec()).namespaces().stream()
-        .filter(name -> !others.dataLossOverride().covers(name))
-        .allMatch(
-            name ->
-                gone.size() < replicas.getOrDefault(name, 0)
-                    && !IncompleteReplicas.forbidRefill(others, name));
   }
 }

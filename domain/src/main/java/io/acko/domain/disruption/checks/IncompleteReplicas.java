@@ -1,8 +1,9 @@
 package io.acko.domain.disruption.checks;
 
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.NamespaceFacts;
+import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RefillRequest;
-import io.acko.domain.disruption.facts.RestartDataLoss;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
@@ -68,7 +69,7 @@ public final class IncompleteReplicas {
       Optional<String> remedy = remedy(context, name);
       if (remedy.isPresent()) {
         String targets = String.join(", ", context.targets());
-        String hint = context.dataLossOverride().hint(List.of(name));
+        String hint = context.dataLossOverride().hint(List.of(name), Loss.UNREPLICATED_WRITES);
         failures.add(
             "namespace %s %s, so some writes may be only on %s, which would not keep them; %s or, %s"
                 .formatted(name, evidence.get(), targets, remedy.get(), hint));
@@ -129,7 +130,7 @@ public final class IncompleteReplicas {
     // discards its data in any case. A restart then cannot complete the other replicas first, so
     // the disruption waits only if the counts show missing records.
     boolean losesNamespace =
-        !context.targetsReturn() || RestartDataLoss.namespaces(context).contains(name);
+        !context.targetsReturn() || RecordHolders.lostInPlannedRestart(context).contains(name);
     ClusterPvcs pvcs = ClusterPvcs.of(context.observed());
     boolean losesPvc =
         context.targets().stream().anyMatch(pod -> !pvcs.beingDeleted(pod).isEmpty());
@@ -162,12 +163,12 @@ public final class IncompleteReplicas {
 
   /**
    * Returns why a node other than the targets may lack writes. The text continues a sentence that
-   * begins with the namespace's name. The result is empty if the user accepts data loss in this
-   * namespace.
+   * begins with the namespace's name. The result is empty if the user accepts the loss of these
+   * writes.
    */
   static Optional<String> evidence(SafetyContext context, String name) {
     Optional<String> evidence = missingWrites(context, name);
-    if (evidence.isEmpty() || context.dataLossOverride().covers(name)) {
+    if (evidence.isEmpty() || context.dataLossOverride().covers(name, Loss.UNREPLICATED_WRITES)) {
       return Optional.empty();
     }
     return evidence;

@@ -47,7 +47,7 @@ public final class LaterDisruption {
     this.capacity = capacity;
     this.assessments =
         capacity
-            .map(cluster -> cluster.acceptingEvictions(context.dataLossOverride()::covers))
+            .map(cluster -> cluster.acceptingEvictions(context.dataLossOverride()::coversEvictions))
             .map(cluster -> new CapacityFacts(context, cluster).ofEffect())
             .orElse(List.of());
   }

@@ -38,8 +38,8 @@ final class MembershipChecks {
       String alone = "no other Aerospike node can confirm that the data is replicated";
       if (!context.targetIsDown()) {
         failures.add(alone);
-      } else if (!context.unacceptedLosses().isEmpty()) {
-        failures.add(alone + "; " + context.dataLossOverride().hint(context.unacceptedLosses()));
+      } else {
+        failures.addAll(NodeLossChecks.unacceptedLosses(context, alone));
       }
     }
     for (String member : context.members()) {

@@ -1,11 +1,13 @@
 package io.acko.domain.disruption.checks;
 
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.Effect;
+import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.NamespacePresence;
-import io.acko.domain.disruption.facts.RestartDataLoss;
+import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -21,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -151,7 +152,7 @@ final class NamespaceHealthChecks {
                 .formatted(name, String.join(", ", context.targets())));
       }
     }
-    return risks.isEmpty() ? List.of() : context.dataLossOverride().failures(risks);
+    return context.dataLossOverride().failures(risks, _ -> Loss.UPDATES);
   }
 
   /**
@@ -178,14 +179,17 @@ final class NamespaceHealthChecks {
                 .formatted(name, String.join(", ", emptied)));
       }
     }
-    NonPersistentNamespaces.causes(context.spec(), context.observed().resource().names())
-        .forEach(
-            (name, cause) ->
-                risks.put(
-                    name,
-                    "namespace %s %s, so its data is lost when all pods stop"
-                        .formatted(name, cause)));
-    return context.dataLossOverride().failures(risks);
+    Map<String, String> notPersistent =
+        NonPersistentNamespaces.causes(context.spec(), context.observed().names());
+    notPersistent.forEach(
+        (name, cause) ->
+            risks.put(
+                name,
+                "namespace %s %s, so its data is lost when all pods stop".formatted(name, cause)));
+    return context
+        .dataLossOverride()
+        .failures(
+            risks, name -> notPersistent.containsKey(name) ? Loss.RECORDS : Loss.onlyOn(emptied));
   }
 
   /**
@@ -210,21 +214,27 @@ final class NamespaceHealthChecks {
       Set<String> names,
       Function<ObservedNamespace, Reading<Integer>> factor) {
     SortedMap<String, String> risks = new TreeMap<>();
+    Map<String, Loss> losses = new TreeMap<>();
     for (String name : names) {
       // An evicted pod starts from the ConfigMap. A namespace that the spec removes stays in that
       // ConfigMap until the user accepts its loss. For a pod eviction (WITH_VOLUMES), such a
       // namespace is therefore checked like any other.
-      Optional<String> risk =
+      boolean stays =
           NamespacePresence.isInSpec(context, name)
-                  || context.effect().returns() == Effect.Returns.WITH_VOLUMES
-              ? lastReplica(context, name, factor)
-              : removedNamespace(context, name);
-      risk.filter(_ -> !context.dataLossOverride().covers(name))
-          .ifPresent(text -> risks.put(name, "namespace " + name + text));
+              || context.effect().returns() == Effect.Returns.WITH_VOLUMES;
+      Optional<String> risk =
+          stays ? lastReplica(context, name, factor) : removedNamespace(context, name);
+      if (risk.isEmpty()) {
+        continue;
+      }
+      losses.put(name, stays ? RecordHolders.atRisk(context, name) : Loss.RECORDS);
+      if (!context.dataLossOverride().covers(name, losses.get(name))) {
+        risks.put(name, "namespace " + name + risk.get());
+      }
     }
     return risks.isEmpty() || awaitsOtherNodes(context)
         ? List.copyOf(risks.values())
-        : context.dataLossOverride().failures(risks);
+        : context.dataLossOverride().failures(risks, losses::get);
   }
 
   /**
@@ -241,18 +251,24 @@ final class NamespaceHealthChecks {
 
   private static Optional<String> lastReplica(
       SafetyContext context, String name, Function<ObservedNamespace, Reading<Integer>> factor) {
-    Set<String> down =
-        new TreeSet<>(NamespacePresence.podsWithNamespace(context, context.targets(), name));
-    down.addAll(context.operatorState().disruption().lostNodes().keySet());
+    List<String> down = RecordHolders.departing(context, name);
     Optional<Integer> replicas = NamespaceFacts.values(context, name, factor).min(Integer::compare);
-    if (replicas.filter(count -> down.size() < count).isPresent()) {
+    // The history lacks a namespace that only some pods have so far.
+    boolean keepsCopy =
+        RecordHolders.of(context, name)
+            .map(holders -> !holders.couldHoldAllCopies(down, name))
+            .orElseGet(() -> replicas.filter(count -> down.size() < count).isPresent());
+    boolean hasOneReplica = replicas.equals(Optional.of(1));
+    if (down.isEmpty() || (keepsCopy && !hasOneReplica)) {
       return Optional.empty();
     }
-    // With one replica or stalled migrations, waiting does not help, so the check fails only if the
+    // With a single copy or stalled migrations, waiting does not help, so the check fails only if
+    // the
     // pod would lose its data. Otherwise it waits for the other nodes to return.
     Optional<String> cause =
-        replicas.equals(Optional.of(1)) || context.effect().endsStall()
-            ? RestartDataLoss.cause(context, name).map(text -> ", which are lost because " + text)
+        hasOneReplica || (replicas.isPresent() && down.size() == 1) || context.effect().endsStall()
+            ? RecordHolders.lossOnStop(context, name)
+                .map(text -> ", which are lost because " + text)
             : Optional.of("");
     return cause.map(
         because ->
@@ -262,7 +278,8 @@ final class NamespaceHealthChecks {
                 + ", and "
                 + String.join(", ", down)
                 + " may hold the only replicas of some records"
-                + because);
+                + because
+                + MinClusterSize.outageWithout(context, context.targets()));
   }
 
   /**

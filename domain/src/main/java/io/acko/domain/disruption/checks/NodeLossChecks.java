@@ -1,8 +1,10 @@
 package io.acko.domain.disruption.checks;
 
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
 import io.acko.domain.disruption.facts.PodFacts;
+import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
@@ -12,7 +14,6 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.status.Disruption;
-import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.LostNode;
 import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Instant;
@@ -20,9 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /**
@@ -36,7 +36,7 @@ public final class NodeLossChecks {
   static List<String> checkHistoryKnown(SafetyContext context) {
     boolean known =
         context.operatorState().disruption().lastStable().isPresent()
-            || (context.members().isEmpty() && context.unacceptedLosses().isEmpty());
+            || (context.members().isEmpty() && unacceptedLosses(context, "").isEmpty());
     return known
         ? List.of()
         : List.of(
@@ -45,34 +45,46 @@ public final class NodeLossChecks {
                 + " (it may hold the last replica of some records)");
   }
 
+  /** Fails with this message if the targets would lose records without the user's consent. */
+  static List<String> unacceptedLosses(SafetyContext context, String message) {
+    SortedMap<String, String> risks = new TreeMap<>();
+    for (String name : ServerConfig.namespaceNames(context.spec())) {
+      RecordHolders.lossOnStop(context, name).ifPresent(_ -> risks.put(name, message));
+    }
+    return unlessAccepted(context, risks);
+  }
+
+  /** Fails unless the user accepts the loss of the records that are only on the departing pods. */
+  static List<String> unlessAccepted(SafetyContext context, Map<String, String> risks) {
+    return context.dataLossOverride().failures(risks, name -> RecordHolders.atRisk(context, name));
+  }
+
   /**
-   * Returns a message if the lost nodes may together have held all replicas of a record. The
-   * targets count as lost, and so does every node that has left since the cluster was last stable.
+   * Returns a message if the targets and the nodes that have already left could hold all copies of
+   * a record. That is also assumed if the history does not include the namespace.
    */
   static Optional<String> tooManyLost(SafetyContext context, String namespace) {
-    DisruptionState history = context.operatorState().disruption();
-    // The status lists no lost nodes during a resume from hibernation, so the pods that are missing
-    // or were recreated are added here.
-    Set<String> lost = new TreeSet<>(history.withLostNodes(replaced(context)).lostNodes().keySet());
-    lost.addAll(context.targets());
-    Optional<Integer> replicas =
-        history.lastStable().map(stable -> stable.storage().replicas().get(namespace));
-    if (replicas.isPresent() && lost.size() < replicas.get()) {
+    List<String> lost = RecordHolders.departing(context, namespace);
+    Optional<RecordHolders> holders = RecordHolders.of(context, namespace);
+    if (holders.filter(known -> !known.couldHoldAllCopies(lost, namespace)).isPresent()) {
       return Optional.empty();
     }
     return Optional.of(
         "namespace %s had %s replicas when the cluster was last stable, and %s left since then"
             .formatted(
                 namespace,
-                replicas.map(String::valueOf).orElse("an unknown number of"),
+                holders
+                    .map(known -> String.valueOf(known.replicas(namespace)))
+                    .orElse("an unknown number of"),
                 String.join(", ", lost)));
   }
 
   /** Returns whether {@link #tooManyLost} applies to a namespace whose loss is not accepted. */
   static boolean mayHaveLostAllReplicas(SafetyContext context) {
     return ServerConfig.namespaceNames(context.spec()).stream()
-        .filter(name -> !context.dataLossOverride().covers(name))
-        .anyMatch(name -> tooManyLost(context, name).isPresent());
+        .filter(name -> tooManyLost(context, name).isPresent())
+        .anyMatch(
+            name -> !context.dataLossOverride().covers(name, RecordHolders.atRisk(context, name)));
   }
 
   /**
@@ -275,12 +287,16 @@ public final class NodeLossChecks {
       if (separation.isEmpty()) {
         continue;
       }
+      Loss loss = Loss.onlyOn(List.of(pod));
       for (String name : NonPersistentNamespaces.namespaces(context.spec(), observed.names())) {
-        if (!context.dataLossOverride().covers(name) && !isEmpty(observed, pod, name)) {
+        if (!context.dataLossOverride().covers(name, loss) && !isEmpty(observed, pod, name)) {
           failures.add(
               "%s %s and may hold records of namespace %s that no other node has; restore its connection to the other pods or, %s"
                   .formatted(
-                      pod, separation.get(), name, context.dataLossOverride().hint(List.of(name))));
+                      pod,
+                      separation.get(),
+                      name,
+                      context.dataLossOverride().hint(List.of(name), loss)));
         }
       }
     }

@@ -2,6 +2,7 @@ package io.acko.domain.disruption.checks;
 
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.facts.CapacityFacts;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
@@ -124,7 +125,8 @@ public final class PlannedRefills {
    * other nodes, one crash during the refill would make records read as absent.
    */
   static boolean mayEmpty(SafetyContext context, String namespace) {
-    return allowsRefill(context, namespace) || context.dataLossOverride().covers(namespace);
+    return allowsRefill(context, namespace)
+        || context.dataLossOverride().covers(namespace, Loss.CRASH_DURING_REFILL);
   }
 
   /** Predicts which namespaces prevent a requested refill until the user accepts data loss. */
@@ -142,7 +144,7 @@ public final class PlannedRefills {
     return Stream.concat(
             DeletedRecords.withoutSpareNode(resource.spec(), resource.names()), withoutRoom)
         .distinct()
-        .filter(name -> !all.dataLossOverride().covers(name))
+        .filter(name -> !all.dataLossOverride().covers(name, Loss.CRASH_DURING_REFILL))
         .toList();
   }
 

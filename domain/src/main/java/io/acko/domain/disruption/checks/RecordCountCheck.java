@@ -1,6 +1,6 @@
 package io.acko.domain.disruption.checks;
 
-import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * Detects data loss by comparing the record counts before and after a scale-down. On Community
@@ -43,8 +44,8 @@ public final class RecordCountCheck {
   private RecordCountCheck() {}
 
   /**
-   * Returns a message if too many records are missing. Namespaces with a data loss override are
-   * skipped.
+   * Returns a message if too many records are missing. A namespace is skipped if the user has
+   * accepted that the scale-down loses records of it.
    *
    * @param before the record count of each namespace
    * @param countedAt when those records were counted
@@ -52,13 +53,12 @@ public final class RecordCountCheck {
   public static Optional<String> missing(
       SortedMap<String, Long> before, Instant countedAt, SafetyContext context) {
     SortedMap<String, Long> after = NamespaceFacts.recordCounts(context);
-    DataLossOverride override = context.dataLossOverride();
     List<String> missing = new ArrayList<>();
     for (Map.Entry<String, Long> namespace : before.entrySet()) {
       long had = namespace.getValue();
       long has = after.getOrDefault(namespace.getKey(), 0L);
       if (isSignificant(had - has, had)
-          && !override.covers(namespace.getKey())
+          && !isAccepted(context, namespace.getKey())
           && (!removesRecords(context, namespace.getKey())
               || mayHaveLostAllReplicas(context, namespace.getKey(), countedAt))) {
         missing.add(
@@ -66,6 +66,15 @@ public final class RecordCountCheck {
       }
     }
     return missing.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", missing));
+  }
+
+  private static boolean isAccepted(SafetyContext context, String namespace) {
+    List<String> removed =
+        context.operatorState().journal().scaleDown().stream()
+            .flatMap(removal -> removal.pods().keySet().stream())
+            .toList();
+    return Stream.of(Loss.RECORDS, Loss.UNREPLICATED_WRITES, Loss.onlyOn(removed))
+        .anyMatch(loss -> context.dataLossOverride().covers(namespace, loss));
   }
 
   /** Returns whether more records are missing than inexact counts explain. */

@@ -10,6 +10,7 @@ import io.acko.domain.capacity.Layout;
 import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.NodeCapacity;
 import io.acko.domain.capacity.NodeMemory;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
@@ -60,7 +61,9 @@ public final class CapacityFacts {
   public static Reading<CapacityFacts> of(SafetyContext context) {
     DataLossOverride consent = context.dataLossOverride();
     return ClusterCapacity.of(context.observed(), context.members(), context.now())
-        .map(measured -> new CapacityFacts(context, measured.acceptingEvictions(consent::covers)));
+        .map(
+            measured ->
+                new CapacityFacts(context, measured.acceptingEvictions(consent::coversEvictions)));
   }
 
   public ClusterCapacity cluster() {
@@ -82,7 +85,7 @@ public final class CapacityFacts {
 
   /** Returns the forecasts for the time that the pods are away, and for their start. */
   public List<Assessment> ofRestart(List<String> pods) {
-    Set<String> emptied = new TreeSet<>(RestartDataLoss.namespaces(context));
+    Set<String> emptied = new TreeSet<>(RecordHolders.lostInPlannedRestart(context));
     emptied.addAll(refilled(pods));
     return List.of(
         cluster.whileAway(pods),
@@ -94,7 +97,10 @@ public final class CapacityFacts {
   public List<String> refilled(List<String> pods) {
     return pods.stream()
         .flatMap(pod -> RefillRequest.namespaces(context, pod))
-        .filter(name -> allowsRefill(pods, name) || context.dataLossOverride().covers(name))
+        .filter(
+            name ->
+                allowsRefill(pods, name)
+                    || context.dataLossOverride().covers(name, Loss.CRASH_DURING_REFILL))
         .toList();
   }
 

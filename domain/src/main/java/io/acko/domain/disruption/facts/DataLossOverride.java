@@ -1,6 +1,7 @@
 package io.acko.domain.disruption.facts;
 
 import io.acko.domain.api.PersistedKey;
+import io.acko.domain.capacity.Usage;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
@@ -14,15 +15,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * The user's consent to lose data in some Aerospike namespaces (ADR 0077).
  *
  * <p>The operator blocks a change that may lose records. To continue anyway, the user sets {@link
- * #ANNOTATION} to {@code NAMESPACE,NAMESPACE@CHANGE_ID}. The ID is computed from the resource and
- * is different for the next change, so a forgotten annotation has no effect later. There is no
- * wildcard.
+ * #ANNOTATION} to {@code ENTRY,ENTRY@CHANGE_ID}. Each entry names an Aerospike namespace and one
+ * {@link Loss}, so the consent does not extend to a risk that no message has described. The ID is
+ * computed from the resource and is different for the next change, so a forgotten annotation has no
+ * effect later. There is no wildcard.
  *
  * @param value the annotation; empty if it is not set
  * @param changeId the ID of the current change
@@ -35,6 +38,53 @@ public record DataLossOverride(
   public static final String ANNOTATION = PersistedKey.ALLOW_DATA_LOSS.key();
 
   private static final String SEPARATOR = "@";
+  private static final String DATA_LOSS = "the data loss";
+
+  /**
+   * What a user can accept for an Aerospike namespace.
+   *
+   * @param suffixes what follows the name of the namespace in the entries that accept this loss
+   */
+  public record Loss(List<String> suffixes) {
+    /**
+     * The records that the change itself discards. It removes the namespace, for example, or stops
+     * the only replica of a namespace in memory.
+     */
+    public static final Loss RECORDS = new Loss(List.of(""));
+
+    /** The updates that clients make while the only replica of a record is down. */
+    public static final Loss UPDATES = named("updates");
+
+    /** The records that the servers evict because they have too little room. */
+    public static final Loss EVICTED_RECORDS = named("evictions");
+
+    /** The writes that only one node has, because the other replica has missed them. */
+    public static final Loss UNREPLICATED_WRITES = named("unreplicated");
+
+    /** The records that a crash would lose during a refill without a spare node. */
+    public static final Loss CRASH_DURING_REFILL = named("refill");
+
+    /** The servers reject writes because they are full. No stored record is lost. */
+    public static final Loss STOPPED_WRITES = named("stop-writes");
+
+    public Loss {
+      suffixes = List.copyOf(suffixes);
+    }
+
+    /** Returns the loss of the records whose only copies are on these pods. */
+    public static Loss onlyOn(Collection<String> pods) {
+      return new Loss(pods.stream().map(pod -> ":" + pod).toList());
+    }
+
+    private static Loss named(String name) {
+      return new Loss(List.of(":" + name));
+    }
+
+    /** Returns the entries of the annotation that accept this loss in the namespace. */
+    public List<String> entries(String namespace) {
+      return suffixes.stream().map(namespace::concat).toList();
+    }
+  }
 
   /** Reads the override of a stored AerospikeCluster. */
   public static DataLossOverride of(ClusterResource resource) {
@@ -70,12 +120,17 @@ public record DataLossOverride(
     return JsonDigest.of(generation + " " + JsonPrinter.print(effectiveSpec));
   }
 
-  /** Returns the namespaces in a value of the annotation, regardless of its change ID. */
-  public static List<String> namespacesIn(String value) {
+  /** Returns the entries in a value of the annotation, regardless of its change ID. */
+  public static List<String> entriesIn(String value) {
     return Arrays.stream(value.split(SEPARATOR, -1)[0].split(",", -1))
         .map(String::strip)
-        .filter(name -> !name.isEmpty())
+        .filter(entry -> !entry.isEmpty())
         .toList();
+  }
+
+  /** Returns the namespaces that a value of the annotation names, regardless of its change ID. */
+  public static List<String> namespacesIn(String value) {
+    return entriesIn(value).stream().map(entry -> entry.split(":", -1)[0]).distinct().toList();
   }
 
   /**
@@ -85,48 +140,59 @@ public record DataLossOverride(
     return object.text("metadata", "annotations", ANNOTATION).orElse("");
   }
 
-  /** Returns the value of the annotation that covers these namespaces in one change. */
-  public static String value(Collection<String> namespaces, String changeId) {
-    return String.join(",", namespaces) + SEPARATOR + changeId;
-  }
-
-  /** Returns whether the current change may lose data of the namespace. */
-  public boolean covers(String namespace) {
-    return caches.contains(namespace) || covered().contains(namespace);
-  }
-
-  /** Returns the namespaces that the annotation names for the current change. */
-  public List<String> covered() {
-    return value.strip().endsWith(SEPARATOR + changeId) ? namespacesIn(value) : List.of();
-  }
-
-  /** Returns the command that adds these namespaces to the override. */
-  private String command(Collection<String> namespaces) {
-    Set<String> all = new TreeSet<>(covered());
-    all.addAll(namespaces);
-    return "kubectl annotate --overwrite -n %s asc %s %s=%s"
-        .formatted(
-            cluster.namespace(), cluster.name(), ANNOTATION, ShellWord.of(value(all, changeId)));
-  }
-
-  /** Returns the message fragment that explains how to accept the loss of these namespaces. */
-  public String hint(Collection<String> namespaces) {
-    return hintToAccept("the data loss", namespaces);
+  /** Returns the value of the annotation that has these entries for one change. */
+  public static String value(Collection<String> entries, String changeId) {
+    return String.join(",", entries) + SEPARATOR + changeId;
   }
 
   /**
-   * Like {@link #hint}, for a change that loses no record but makes these namespaces reject writes.
+   * Returns whether the user accepts this loss in the namespace for the current change. A cache may
+   * lose any records, but must still accept writes. A user who gives up the records of a namespace
+   * also gives up their updates.
    */
-  public String stopWritesHint(Collection<String> namespaces) {
-    return hintToAccept("that writes stop", namespaces);
+  public boolean covers(String namespace, Loss loss) {
+    List<String> needed = loss.entries(namespace);
+    return (caches.contains(namespace) && !loss.equals(Loss.STOPPED_WRITES))
+        || (!needed.isEmpty() && entries().containsAll(needed))
+        || (loss.equals(Loss.UPDATES) && covers(namespace, Loss.RECORDS));
   }
 
-  private String hintToAccept(String outcome, Collection<String> namespaces) {
+  /** Returns whether the user accepts that the servers evict records of the namespace. */
+  public boolean coversEvictions(String namespace) {
+    return covers(namespace, Loss.EVICTED_RECORDS);
+  }
+
+  /** Returns whether the user accepts what happens when a namespace reaches this limit. */
+  public boolean covers(Usage limit) {
+    return covers(limit.namespace(), limit.evicts() ? Loss.EVICTED_RECORDS : Loss.STOPPED_WRITES);
+  }
+
+  private List<String> entries() {
+    return value.strip().endsWith(SEPARATOR + changeId) ? entriesIn(value) : List.of();
+  }
+
+  /** Returns the message fragment that explains how to accept this loss in these namespaces. */
+  public String hint(Collection<String> namespaces, Loss loss) {
+    return hint(
+        loss.equals(Loss.STOPPED_WRITES) ? "that writes stop" : DATA_LOSS, namespaces, _ -> loss);
+  }
+
+  /** Returns a command that keeps the entries that the user has already set for this change. */
+  private String hint(String outcome, Collection<String> namespaces, Function<String, Loss> loss) {
+    Set<String> all = new TreeSet<>(entries());
+    namespaces.forEach(name -> all.addAll(loss.apply(name).entries(name)));
     String ignored =
-        value.isEmpty() || !covered().isEmpty()
+        value.isEmpty() || !entries().isEmpty()
             ? ""
             : " (the annotation's current value lacks the ID of this change)";
-    return "to accept " + outcome + ignored + ", run: " + command(namespaces);
+    return "to accept %s%s, run: kubectl annotate --overwrite -n %s asc %s %s=%s"
+        .formatted(
+            outcome,
+            ignored,
+            cluster.namespace(),
+            cluster.name(),
+            ANNOTATION,
+            ShellWord.of(value(all, changeId)));
   }
 
   /**
@@ -134,13 +200,15 @@ public record DataLossOverride(
    * accepted.
    *
    * @param risks a description of the possible loss, by namespace
+   * @param loss returns what that description asks the user to accept, for a namespace
    */
-  public List<String> failures(Map<String, String> risks) {
-    List<String> names = risks.keySet().stream().filter(name -> !covers(name)).toList();
+  public List<String> failures(Map<String, String> risks, Function<String, Loss> loss) {
+    List<String> names =
+        risks.keySet().stream().filter(name -> !covers(name, loss.apply(name))).toList();
     return names.isEmpty()
         ? List.of()
         : List.of(
-            names.stream().map(risks::get).collect(Collectors.joining("; ", "", "; "))
-                + hint(names));
+            names.stream().map(risks::get).distinct().collect(Collectors.joining("; ", "", "; "))
+                + hint(DATA_LOSS, names, loss));
   }
 }

@@ -1,5 +1,6 @@
 package io.acko.domain.disruption.facts;
 
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -39,10 +40,14 @@ public final class DeferredFactors {
     SortedMap<String, Integer> kept = new TreeMap<>();
     for (var desired : ReplicationFactors.of(context.spec()).byNamespace().entrySet()) {
       String name = desired.getKey();
-      // If the user accepts data loss, the factor is lowered at once, because the change may need
+      // If the user accepts the risk of one replica or of record evictions, the factor is lowered
+      // at once, because the change may need
       // the room of the second replicas. That is not done if the spec has one pod, because a single
       // pod gains no room from it.
-      boolean isExpendable = context.spec().size() > 1 && context.dataLossOverride().covers(name);
+      DataLossOverride consent = context.dataLossOverride();
+      boolean isExpendable =
+          context.spec().size() > 1
+              && (consent.covers(name, Loss.UPDATES) || consent.coversEvictions(name));
       int present = desired.getValue() == 1 && !isExpendable ? presentFactor(context, name) : 1;
       if (present > 1) {
         kept.put(name, present);

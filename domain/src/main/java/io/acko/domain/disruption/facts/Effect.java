@@ -1,5 +1,6 @@
 package io.acko.domain.disruption.facts;
 
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.status.DisruptionType;
@@ -41,7 +42,10 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean sk
     NOTHING
   }
 
-  /** Whether the pods return, and with which storage. {@link RestartDataLoss} has the details. */
+  /**
+   * Whether the pods return, and with which storage. {@link RecordHolders#lossOnStop} has the
+   * details.
+   */
   public enum Returns {
     /**
      * The pods return with their volumes, except the volumes that the spec says to empty or to
@@ -84,7 +88,9 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean sk
       case DisruptionType.Hibernation _ ->
           new Effect(
               List.of(),
-              cluster.neverFormed() || cluster.allowsTotalDataLoss() ? Stops.NOTHING : Stops.MEMBER,
+              cluster.neverFormed() || cluster.acceptsInAllNamespaces(Loss.RECORDS)
+                  ? Stops.NOTHING
+                  : Stops.MEMBER,
               Returns.ON_RESUME);
     };
   }
@@ -126,7 +132,9 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean sk
     PodFacts facts = cluster.facts(pod);
     boolean unused =
         cluster.neverFormed()
-            && (facts.data() != PodFacts.Data.UNKNOWN || cluster.allowsTotalDataLoss());
+            && (facts.data() != PodFacts.Data.UNKNOWN
+                || cluster.acceptsInAllNamespaces(Loss.RECORDS)
+                || cluster.acceptsInAllNamespaces(Loss.onlyOn(List.of(pod))));
     boolean harmless =
         switch (facts.membership()) {
           case ORPHAN -> true;

@@ -174,7 +174,7 @@ public final class MigrationHold {
    */
   private static ClusterCapacity withReserve(ObservedCluster observed, ClusterCapacity cluster) {
     if (observed.spec().size() < cluster.layout().nodes().size()) {
-      return cluster.acceptingEvictions(DataLossOverride.of(observed.resource())::covers);
+      return cluster.acceptingEvictions(DataLossOverride.of(observed.resource())::coversEvictions);
     }
     return cluster.grownBy(current(observed).isZero() ? GROWTH_TO_BEGIN : GROWTH_TO_KEEP);
   }

@@ -7,6 +7,7 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.topology.HibernationProgress;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -61,6 +62,24 @@ public record MinClusterSize(int size, Optional<RequiredMembers> required) {
     return specified(context.observed().resource().requestedSpec())
         .filter(requested -> requested.size <= accepted.size)
         .orElse(accepted);
+  }
+
+  /**
+   * Returns a remark for a message that offers to go on without these pods. It warns that too few
+   * pods would remain, because a consent does not lower the minimum. Empty if enough pods remain.
+   */
+  public static String outageWithout(SafetyContext context, List<String> pods) {
+    MinClusterSize minimum = outsideHibernation(context);
+    List<String> remaining =
+        context.topology().pods().stream()
+            .filter(pod -> !pods.contains(pod) && context.node(pod).known().isPresent())
+            .toList();
+    boolean stops =
+        minimum
+            .required
+            .map(required -> !required.areAmong(remaining))
+            .orElse(minimum.size > 1 && remaining.size() < minimum.size);
+    return stops ? " (the cluster then stops serving, because of its min-cluster-size)" : "";
   }
 
   /**
@@ -123,12 +142,15 @@ public record MinClusterSize(int size, Optional<RequiredMembers> required) {
 
   /**
    * Returns whether the pod reports the same cluster key as a required member. Nodes without a
-   * cluster all have the key 0, and may be about to form one together.
+   * cluster all have the key 0, and may be about to form one together. That does not apply to a
+   * node that lacks the records and is cut off from all other nodes. It cannot make up the minimum,
+   * so the required members must not wait for it.
    */
   private static boolean isWithRequiredMember(
       ObservedCluster observed, RequiredMembers required, String pod) {
     return observed.clusterKey(pod) instanceof Reading.Known(var key)
-        && required.pods().stream().anyMatch(member -> observed.clusterKey(member).is(key));
+        && required.pods().stream().anyMatch(member -> observed.clusterKey(member).is(key))
+        && (required.pods().contains(pod) || RequiredMembers.isConnected(observed, pod));
   }
 
   /**

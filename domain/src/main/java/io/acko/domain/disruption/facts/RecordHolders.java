@@ -1,5 +1,10 @@
 package io.acko.domain.disruption.facts;
 
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
@@ -7,26 +12,40 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.LocalPvcs;
 import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.Pvc;
+import io.acko.domain.state.storage.ReplicatedStorage;
 import io.acko.domain.state.storage.SupersededStorage;
 import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.LostNode;
 import io.acko.domain.status.Refill;
 import io.acko.domain.status.StableClusterSnapshot;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Determines which pods still have their stored records.
+ * Determines where the records are. The minimum cluster size, the loss report, the safety checks
+ * and {@code acko plan} all ask this class three questions:
+ *
+ * <ul>
+ *   <li>Which pods still have their records? See {@link #intact}.
+ *   <li>Could some pods hold all copies of a record? See {@link #couldHoldAllCopies}.
+ *   <li>Would a pod that stops now return with its records? See {@link #lossOnStop}.
+ * </ul>
  *
  * <p>Community Edition does not report which records are missing. The operator therefore keeps a
  * snapshot of the pods that together had all replicas of all records. These pods are called the
@@ -41,6 +60,29 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
     return history.holders().or(history::lastStable).map(one -> new RecordHolders(context, one));
   }
 
+  /**
+   * Returns the holders of one Aerospike namespace; empty if the history lacks that namespace.
+   *
+   * <p>The cluster recovers from a failure once it has restored the namespaces that the minimum
+   * protects. A namespace with fewer replicas may then still have records on the missing pods, so
+   * these pods remain its holders.
+   */
+  public static Optional<RecordHolders> of(SafetyContext context, String namespace) {
+    DisruptionState history = context.operatorState().disruption();
+    return history
+        .lastStable()
+        .filter(_ -> history.holders().isPresent())
+        .filter(stable -> !new RecordHolders(context, stable).recovers(namespace))
+        .map(stable -> new RecordHolders(context, stable.withMembersOf(history.holders().get())))
+        .or(() -> latest(context))
+        .filter(holders -> holders.snapshot.storage().replicas().containsKey(namespace));
+  }
+
+  private boolean recovers(String namespace) {
+    return pods().size() == 1 || replicas(namespace) >= protectedReplicas().orElse(2);
+  }
+
+  /** Returns the names of the holders, in alphabetical order. */
   public List<String> pods() {
     return List.copyOf(snapshot.pods().keySet());
   }
@@ -57,9 +99,124 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
     return stored;
   }
 
+  /**
+   * Returns how many replicas each record of a namespace has. A factor that was lowered since the
+   * snapshot counts at once, because the nodes drop the other replicas at their next rebalance.
+   */
+  public int replicas(String namespace) {
+    return NamespaceFacts.values(context, namespace, ObservedNamespace::configuredReplicationFactor)
+        .reduce(snapshot.storage().replicas().getOrDefault(namespace, 1), Math::min);
+  }
+
+  /**
+   * Returns the lowest number of replicas among the namespaces that {@code min-cluster-size}
+   * protects; empty if it protects none. A cache is not protected. Nor is a namespace with
+   * replication factor 1, because every restart would stop the cluster. A node that runs alone has
+   * one replica whatever the factor is, so the factor in the spec then decides.
+   */
+  public Optional<Integer> protectedReplicas() {
+    boolean ranAlone = pods().size() == 1 || snapshot.sources().size() == 1;
+    return storedReplicas().entrySet().stream()
+        .filter(namespace -> !context.dataLossOverride().caches().contains(namespace.getKey()))
+        .filter(
+            namespace ->
+                namespace.getValue() > 1
+                    || (ranAlone
+                        && ReplicatedStorage.factors(context.spec(), context.observed().names())
+                            .containsKey(namespace.getKey())))
+        .map(Map.Entry::getValue)
+        .min(Integer::compare);
+  }
+
+  /** Like the method of the same name for known holders. Without a history, the answer is yes. */
+  public static boolean couldHoldAllCopies(
+      SafetyContext context, Collection<String> some, String namespace) {
+    return of(context, namespace).stream()
+        .allMatch(holders -> holders.couldHoldAllCopies(some, namespace));
+  }
+
+  /** Returns whether these pods together could hold all current copies of some record. */
+  public boolean couldHoldAllCopies(Collection<String> some, String namespace) {
+    return couldHoldAllCopies(some, replicas(namespace));
+  }
+
+  /**
+   * Returns whether these pods could hold all current copies of a record with this many replicas.
+   *
+   * <p>With two replicas, for example, any two pods could. That includes pods that have only just
+   * joined, because the other nodes drop each partition that has moved to them. One pod is enough
+   * if it is a source, which has not passed on all its records yet. A pod does not count if the
+   * cluster has recovered without it.
+   */
+  public boolean couldHoldAllCopies(Collection<String> some, int replicas) {
+    return some.stream().anyMatch(snapshot.sources()::contains)
+        || some.stream().filter(pod -> !wasLeftBehind(pod)).count() >= replicas;
+  }
+
+  private boolean wasLeftBehind(String pod) {
+    return !snapshot.pods().containsKey(pod)
+        && context.operatorState().disruption().lastStable().stream()
+            .anyMatch(stable -> stable.pods().containsKey(pod));
+  }
+
+  /**
+   * Returns the pods whose copies of a namespace the cluster cannot rely on during a disruption.
+   * These are the targets, and the holders that have left since the snapshot. A holder that has
+   * returned still counts, because it may lack records until the migrations have ended.
+   */
+  public static List<String> departing(SafetyContext context, String namespace) {
+    Optional<RecordHolders> holders = of(context, namespace);
+    Set<String> pods = new TreeSet<>();
+    if (holders.isEmpty()) {
+      pods.addAll(NamespacePresence.podsWithNamespace(context, context.targets(), namespace));
+      pods.addAll(context.operatorState().disruption().lostNodes().keySet());
+    } else {
+      pods.addAll(context.targets());
+      holders.get().pods().stream().filter(holders.get()::hasLeft).forEach(pods::add);
+    }
+    return List.copyOf(pods);
+  }
+
+  private boolean hasLeft(String pod) {
+    LostNode lost = context.operatorState().disruption().lostNodes().get(pod);
+    if (lost == null) {
+      return hasStopped(pod);
+    }
+    boolean hasRecoveredSince =
+        !lost.clusterKey().equals(snapshot.clusterKey()) && lost.since().isBefore(snapshot.since());
+    return !hasRecoveredSince || hasStopped(pod) || context.node(pod).known().isEmpty();
+  }
+
+  /**
+   * Returns what the user must accept if the {@link #departing} pods could hold all copies of a
+   * record. With one replica, that risk follows from the spec, and one consent covers all pods of
+   * the change. Any other risk follows from a failure. The consent then names the pods, so that it
+   * does not cover the next failure.
+   */
+  public static Loss atRisk(SafetyContext context, String namespace) {
+    boolean hasOneReplica =
+        context.operatorState().disruption().lastStable().stream()
+                .anyMatch(stable -> stable.storage().replicas().getOrDefault(namespace, 0) == 1)
+            || NamespaceFacts.values(
+                    context, namespace, ObservedNamespace::configuredReplicationFactor)
+                .anyMatch(factor -> factor == 1);
+    boolean followsFromSpec =
+        lossBySpec(context.observed().resource(), namespace).isPresent()
+            || context.targets().stream().allMatch(pod -> lossOfPvc(context, pod).isEmpty());
+    return hasOneReplica && followsFromSpec
+        ? Loss.RECORDS
+        : Loss.onlyOn(departing(context, namespace));
+  }
+
   /** Returns the holders that still have their stored records, whether or not their server runs. */
   public List<String> intact() {
     return pods().stream().filter(pod -> runsUnchanged(pod) || !hasLostRecords(pod)).toList();
+  }
+
+  /** Returns the holders whose records a cluster of these pods lacks. */
+  public List<String> without(Collection<String> members) {
+    List<String> intact = intact();
+    return pods().stream().filter(pod -> !intact.contains(pod) || !members.contains(pod)).toList();
   }
 
   /**
@@ -74,7 +231,7 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
     return Stream.concat(lostPvcs(pod), unusablePvcs(pod)).anyMatch(pvc -> holdsRecords(pvc, pod))
         || wasRemoved(pod)
         || wasEmptied(pod)
-        || hasOtherDataFiles(pod);
+        || storedReplicas().keySet().stream().anyMatch(name -> findsOldFiles(pod, name).is(false));
   }
 
   /** Returns whether the PVC stores Aerospike records, and not only logs or the work directory. */
@@ -89,40 +246,33 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
   }
 
   /**
-   * Returns whether the pod was recreated with changed storage settings, and so does not find its
-   * old records.
-   */
-  private boolean hasOtherDataFiles(String name) {
-    ObjectNames names = context.observed().names();
-    return context
-        .pod(name)
-        .filter(pod -> !pod.uid().equals(snapshot.pods().get(name)))
-        .filter(
-            _ -> !NonPersistentNamespaces.changed(appliedSpec(), context.spec(), names).isEmpty())
-        .filter(pod -> PodFailures.hasRevision(pod, context.spec(), names))
-        .isPresent();
-  }
-
-  /**
    * Returns whether the server of a stopped holder reads its old records of a namespace when it
-   * starts again. If the spec changes the storage, that is known only once the server has started
-   * with a configuration that still has the old files.
+   * starts again. If the spec changes the storage, the answer is unknown until the pod shows which
+   * configuration it has.
    */
-  public boolean readsOldFiles(String name, String namespace) {
+  public Reading<Boolean> findsOldFiles(String name, String namespace) {
     ObjectNames names = context.observed().names();
     if (NonPersistentNamespaces.causes(appliedSpec(), names).containsKey(namespace)) {
-      return false;
+      return new Reading.Known<>(false);
     }
     boolean isChanging =
         NonPersistentNamespaces.causes(context.spec(), names).containsKey(namespace)
             || NonPersistentNamespaces.changed(appliedSpec(), context.spec(), names)
                 .containsKey(namespace);
-    return !isChanging
-        || context
-            .pod(name)
-            .filter(pod -> !pod.terminating() && pod.server() != ServerContainerState.ABSENT)
-            .filter(pod -> hasAppliedStorage(pod, namespace))
+    Optional<ObservedPod> pod = context.pod(name);
+    if (!isChanging
+        || pod.filter(one -> !one.terminating() && one.server() != ServerContainerState.ABSENT)
+            .filter(one -> hasAppliedStorage(one, namespace))
+            .isPresent()) {
+      return new Reading.Known<>(true);
+    }
+    boolean hasNewStorage =
+        pod.filter(one -> !one.uid().equals(snapshot.pods().get(name)))
+            .filter(one -> PodFailures.hasRevision(one, context.spec(), names))
             .isPresent();
+    return hasNewStorage
+        ? new Reading.Known<>(false)
+        : new Reading.Unknown<>("the storage of the namespace is changing");
   }
 
   private boolean hasAppliedStorage(ObservedPod pod, String namespace) {
@@ -247,5 +397,105 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
                 && refill.startTime().isAfter(snapshot.since()));
     return isOfPod
         && (refill.stage() == Refill.Stage.REFILLING || refill.stage() == Refill.Stage.COMPLETED);
+  }
+
+  /**
+   * Returns why the targets would not return with their records of a namespace; empty if they
+   * would. A pod loses its records, for example, if the namespace is only in memory, if the data
+   * files change, or if the PVC is deleted.
+   */
+  public static Optional<String> lossOnStop(SafetyContext context, String namespace) {
+    return context.targetsReturn()
+        ? context.targets().stream()
+            .flatMap(pod -> lossOnStop(context, pod, namespace).stream())
+            .findFirst()
+        : Optional.of("the pod is removed");
+  }
+
+  private static Optional<String> lossOnStop(SafetyContext context, String pod, String namespace) {
+    ClusterResource resource = context.observed().resource();
+    Optional<String> bySpec = lossBySpec(resource, namespace);
+    if (bySpec.isPresent()) {
+      return bySpec.map(cause -> "the namespace " + cause);
+    }
+    if (!LocalPvcs.release(context.observed(), List.of(pod)).isEmpty()) {
+      return Optional.of("deleteLocalStorageOnRestart deletes the PVC");
+    }
+    Optional<String> byFailure = lossOfPvc(context, pod);
+    if (byFailure.isPresent()) {
+      return byFailure;
+    }
+    // A pod may run neither the applied nor the desired spec. The code below then compares its data
+    // files with those of the desired spec. A restart that ends stalled migrations skips this: no
+    // new spec is recorded as applied during a stall, so the comparison would block each further
+    // increase of the storage.
+    if (context.effect().endsStall()
+        || context.pod(pod).filter(one -> runsKnownSpec(resource, one)).isPresent()) {
+      return Optional.empty();
+    }
+    Optional<List<NamespaceStorage>> running =
+        context.pod(pod).flatMap(one -> SupersededStorage.of(context.observed(), one));
+    if (running.isEmpty()) {
+      return Optional.of(
+          "the new pod may not find them: the pod runs a configuration that is not recorded, so its data files are unknown");
+    }
+    Rack rack = resource.rack(context.pod(pod).orElseThrow().rack());
+    List<NamespaceStorage> desired = NamespaceStorage.of(resource.spec(), rack, resource.names());
+    return NamespaceStorage.named(running.get(), namespace)
+        .flatMap(
+            old ->
+                NamespaceStorage.named(desired, namespace)
+                    .map(old::lossOnChangeTo)
+                    .orElse(Optional.of("was removed from the spec")))
+        .map(cause -> "the namespace " + cause);
+  }
+
+  private static Optional<String> lossOfPvc(SafetyContext context, String pod) {
+    if (LostPods.replacesPvcs(context, pod)) {
+      return Optional.of("replaceLostPodsAfter deletes the local PVC");
+    }
+    if (!ClusterPvcs.of(context.observed()).beingDeleted(pod).isEmpty()) {
+      return Optional.of("a PVC of the pod is being deleted");
+    }
+    return Optional.empty();
+  }
+
+  static Optional<String> lossBySpec(ClusterResource resource, String namespace) {
+    return lossBySpec(
+        resource.appliedSpec().orElse(resource.spec()),
+        resource.spec(),
+        resource.names(),
+        namespace);
+  }
+
+  /**
+   * Returns why a planned restart from one spec to another loses a pod's records of a namespace;
+   * empty if it does not. The text follows the namespace's name, such as "is not stored on a PVC".
+   */
+  public static Optional<String> lossBySpec(
+      ClusterSpec before, ClusterSpec after, ObjectNames names, String namespace) {
+    return Optional.ofNullable(NonPersistentNamespaces.causes(before, names).get(namespace))
+        .or(
+            () ->
+                Optional.ofNullable(
+                    NonPersistentNamespaces.onPlannedRestart(before, after, names).get(namespace)));
+  }
+
+  private static boolean runsKnownSpec(ClusterResource resource, ObservedPod pod) {
+    return resource
+        .desiredAndAppliedSpecs()
+        .flatMap(spec -> spec.rack(pod.rack()).map(rack -> ServerConfig.of(spec, rack)).stream())
+        .anyMatch(config -> config.hash(resource.names()).equals(pod.runningHash()));
+  }
+
+  /**
+   * Returns the namespaces in which a pod loses its records in a planned restart, even if no refill
+   * empties its storage.
+   */
+  public static Set<String> lostInPlannedRestart(SafetyContext context) {
+    ClusterResource resource = context.observed().resource();
+    return NonPersistentNamespaces.onPlannedRestart(
+            resource.appliedSpec().orElse(context.spec()), context.spec(), resource.names())
+        .keySet();
   }
 }

@@ -8,9 +8,7 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.ReplicatedStorage;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -45,8 +43,40 @@ public record RequiredMembers(List<String> pods, int count) {
             .filter(_ -> latest.get().intact().isEmpty())
             .map(stable -> new RecordHolders(context, stable))
             .orElse(latest.get());
-    return protectedReplicas(holders)
-        .flatMap(replicas -> among(holders.intact(), holders.pods().size() - (replicas - 1)));
+    return holders.protectedReplicas().flatMap(replicas -> of(holders, replicas));
+  }
+
+  /**
+   * While some holders are the sources of the others, not every group of one size has all records.
+   * The requirement then lists one group that does, and requires all its pods. A group of connected
+   * pods is preferred, so that the failure of a receiving pod stops the service only briefly.
+   */
+  private static Optional<RequiredMembers> of(RecordHolders holders, int replicas) {
+    List<String> intact = holders.intact();
+    List<String> sources = holders.snapshot().sources();
+    if (sources.isEmpty()) {
+      return among(intact, holders.pods().size() - (replicas - 1));
+    }
+    ObservedCluster observed = holders.context().observed();
+    List<String> group =
+        Stream.of(
+                intact.stream().filter(sources::contains).toList(),
+                intact.stream()
+                    .filter(pod -> sources.contains(pod) || isConnected(observed, pod))
+                    .toList())
+            .filter(pods -> !holders.couldHoldAllCopies(holders.without(pods), replicas))
+            .findFirst()
+            .orElse(intact);
+    return among(group, group.size());
+  }
+
+  /**
+   * Returns whether the server responds, and is not known to be cut off from all other servers. A
+   * server closes the heartbeat connection to a peer that has been silent for a few seconds (server
+   * 8.1.2).
+   */
+  static boolean isConnected(ObservedCluster observed, String pod) {
+    return observed.node(pod).map(node -> !node.membership().connections().is(0)).is(true);
   }
 
   /**
@@ -57,32 +87,6 @@ public record RequiredMembers(List<String> pods, int count) {
     return pods.isEmpty()
         ? Optional.empty()
         : Optional.of(new RequiredMembers(pods, Math.clamp(count, 1, pods.size())));
-  }
-
-  /**
-   * Returns the lowest number of replicas among the namespaces that {@code min-cluster-size}
-   * protects. A namespace with replication factor 1 is not protected, because every restart would
-   * stop the cluster. A node that runs alone has one replica whatever the factor is, so the factor
-   * in the spec then decides whether the namespace is protected.
-   */
-  public static Optional<Integer> protectedReplicas(RecordHolders holders) {
-    SafetyContext context = holders.context();
-    return holders.storedReplicas().entrySet().stream()
-        .filter(namespace -> !context.dataLossOverride().covers(namespace.getKey()))
-        .filter(
-            namespace ->
-                namespace.getValue() > 1
-                    || (holders.pods().size() == 1
-                        && protectedFactors(context).containsKey(namespace.getKey())))
-        .map(Map.Entry::getValue)
-        .min(Integer::compare);
-  }
-
-  private static Map<String, Integer> protectedFactors(SafetyContext context) {
-    Map<String, Integer> factors =
-        new TreeMap<>(ReplicatedStorage.factors(context.spec(), context.observed().names()));
-    factors.keySet().removeIf(context.dataLossOverride()::covers);
-    return factors;
   }
 
   /**
@@ -102,7 +106,8 @@ public record RequiredMembers(List<String> pods, int count) {
             .filter(pod -> ClusterPvcs.hasCurrentVolume(observed, pod))
             .sorted()
             .toList();
-    if (podsWithVolume.isEmpty() || protectedFactors(context).isEmpty()) {
+    if (podsWithVolume.isEmpty()
+        || ReplicatedStorage.factors(context.spec(), observed.names()).isEmpty()) {
       return Optional.empty();
     }
     Optional<RequiredMembers> published =

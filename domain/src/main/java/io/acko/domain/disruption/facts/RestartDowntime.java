@@ -1,5 +1,6 @@
 package io.acko.domain.disruption.facts;
 
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.status.DisruptionState;
 import java.util.List;
@@ -24,8 +25,8 @@ public final class RestartDowntime {
             .flatMap(stable -> stable.storage().replicas().entrySet().stream())
             .filter(namespace -> namespace.getValue() == 1)
             .map(Map.Entry::getKey)
-            .filter(name -> !DataLossOverride.of(resource).covers(name))
-            .filter(name -> RestartDataLoss.causeInSpec(resource, name).isEmpty())
+            .filter(name -> !DataLossOverride.of(resource).covers(name, Loss.UPDATES))
+            .filter(name -> RecordHolders.lossBySpec(resource, name).isEmpty())
             .toList();
     return names.isEmpty()
         ? Optional.empty()

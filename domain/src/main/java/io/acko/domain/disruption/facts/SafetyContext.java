@@ -1,6 +1,7 @@
 package io.acko.domain.disruption.facts;
 
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
@@ -231,18 +232,11 @@ public record SafetyContext(
             .noneMatch(ObservedNamespace::hasRecordsWithoutCluster);
   }
 
-  /** Returns whether the user accepts data loss in every configured namespace. */
-  public boolean allowsTotalDataLoss() {
+  /** Returns whether the user accepts this loss in every configured namespace. */
+  public boolean acceptsInAllNamespaces(Loss loss) {
     List<String> names = ServerConfig.namespaceNames(spec());
-    return !names.isEmpty() && names.stream().allMatch(dataLossOverride()::covers);
-  }
-
-  /** Returns the namespaces whose data the targets would lose without the user's consent. */
-  public List<String> unacceptedLosses() {
-    return ServerConfig.namespaceNames(spec()).stream()
-        .filter(name -> !dataLossOverride().covers(name))
-        .filter(name -> RestartDataLoss.cause(this, name).isPresent())
-        .toList();
+    return !names.isEmpty()
+        && names.stream().allMatch(name -> dataLossOverride().covers(name, loss));
   }
 
   /** Returns the losses that the user accepts. */

@@ -77,7 +77,7 @@ public final class StalledMigrations {
             .isPresent()
         && context.nodes().stream().allMatch(StalledMigrations::hasRebalanced)
         && pods.stream().allMatch(pod -> FullNodes.getsFreeBlocks(context, pod))
-        && RestartDataLoss.namespaces(context).isEmpty();
+        && RecordHolders.lostInPlannedRestart(context).isEmpty();
   }
 
   /**

@@ -1,5 +1,8 @@
 package io.acko.domain.disruption.tracking;
 
+import io.acko.domain.disruption.checks.NodeLossChecks;
+import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.FormedCluster;
 import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.RecordHolders;
@@ -9,6 +12,7 @@ import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PossibleDataLoss;
@@ -18,7 +22,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -85,21 +88,6 @@ public final class DataLossDetector {
   }
 
   /**
-   * Returns whether these pods may hold all replicas of some records of a namespace. A pod does not
-   * count if the cluster has recovered without it.
-   */
-  public static boolean mayHoldAllReplicas(
-      List<String> pods, String namespace, DisruptionState state) {
-    return state
-        .holdersOf(namespace)
-        .map(
-            complete ->
-                pods.stream().filter(complete.pods()::containsKey).count()
-                    >= complete.storage().replicas().getOrDefault(namespace, 1))
-        .orElse(true);
-  }
-
-  /**
    * Returns the loss to report in the status. A loss that the user has accepted is reported only
    * until the cluster is stable.
    *
@@ -116,11 +104,13 @@ public final class DataLossDetector {
             .lastStable()
             .or(stored.disruption()::holders)
             .flatMap(stable -> detect(context, stable, updated));
+    // The status has room for one loss, and an accepted loss must not displace another one.
     boolean isNew =
         detected.isPresent()
             && (reported.isEmpty()
-                || !includes(reported.get(), detected.get())
-                || isAccepted(context, reported.get()));
+                || isAccepted(context, reported.get())
+                || !(isAccepted(context, detected.get())
+                    || includes(reported.get(), detected.get())));
     Optional<PossibleDataLoss> latest = isNew ? detected : reported;
     return latest
         .filter(loss -> context.now().isBefore(loss.time().plus(PossibleDataLoss.RETENTION)))
@@ -128,8 +118,8 @@ public final class DataLossDetector {
   }
 
   /**
-   * Returns whether a volume that was reported as lost is back under a new PVC. The report is then
-   * dropped. If the loss also has another cause, it is detected again from the same snapshot.
+   * Returns whether enough of the volumes that were reported as lost are back under new PVCs. The
+   * report is then dropped. If the loss also has another cause, it is detected again.
    */
   private static boolean hasVolumeReturned(SafetyContext context, PossibleDataLoss loss) {
     Optional<StableClusterSnapshot> stable = context.operatorState().disruption().lastStable();
@@ -138,13 +128,47 @@ public final class DataLossDetector {
         || loss.time().isBefore(stable.get().since())) {
       return false;
     }
-    return new RecordHolders(context, stable.get())
-        .withRetainedVolume()
-        .anyMatch(pvc -> loss.pods().contains(pvc.pod()));
+    RecordHolders holders = new RecordHolders(context, stable.get());
+    List<String> stillLost = new ArrayList<>(loss.pods());
+    return stillLost.removeAll(holders.withRetainedVolume().map(Pvc::pod).toList())
+        && loss.namespaces().stream()
+            .noneMatch(name -> holders.couldHoldAllCopies(stillLost, name));
   }
 
+  /** Returns whether the loss is accepted. No consent covers the loss of an earlier incident. */
   private static boolean isAccepted(SafetyContext context, PossibleDataLoss loss) {
-    return loss.namespaces().stream().allMatch(context.dataLossOverride()::covers);
+    boolean isOver =
+        context.operatorState().disruption().lastStable().stream()
+            .anyMatch(stable -> loss.time().isBefore(stable.since()));
+    return loss.namespaces().stream()
+        .allMatch(
+            name ->
+                isOver
+                    ? context.dataLossOverride().caches().contains(name)
+                    : isAccepted(context, name, loss.pods(), loss.kind()));
+  }
+
+  /**
+   * Returns whether the user has accepted what the absence of these pods does to a namespace.
+   * Either the consent names the pods, or it is for a change that has stopped them.
+   */
+  private static boolean isAccepted(
+      SafetyContext context, String namespace, List<String> pods, PossibleDataLoss.Kind kind) {
+    DataLossOverride consent = context.dataLossOverride();
+    Loss planned = kind == PossibleDataLoss.Kind.OVERWRITTEN ? Loss.UPDATES : Loss.RECORDS;
+    return consent.covers(namespace, Loss.onlyOn(pods))
+        || (consent.covers(namespace, planned)
+            && pods.stream().allMatch(pod -> wasStoppedOnPurpose(context, pod)));
+  }
+
+  private static boolean wasStoppedOnPurpose(SafetyContext context, String pod) {
+    PersistedOperatorState state = context.operatorState();
+    return state.hibernation().isPresent()
+        || state.journal().active().stream().anyMatch(entry -> entry.pods().containsKey(pod))
+        || state
+            .disruption()
+            .withLostNodes(NodeLossChecks.lostNodes(context))
+            .hasLeftAsPlanned(pod);
   }
 
   /**
@@ -173,27 +197,28 @@ public final class DataLossDetector {
    */
   private static Optional<PossibleDataLoss> detect(
       SafetyContext context, StableClusterSnapshot stable, DisruptionState updated) {
-    RecordHolders holders = new RecordHolders(context, stable);
-    List<String> stopped = holders.pods().stream().filter(holders::hasStopped).toList();
     List<String> namespaces = new ArrayList<>();
     Set<String> pods = new TreeSet<>();
-    for (Map.Entry<String, Integer> namespace : stable.storage().replicas().entrySet()) {
-      if (stopped.size() < namespace.getValue()) {
+    // Hibernation starts only if every namespace survives it or its loss is accepted.
+    boolean hibernates = context.operatorState().hibernation().isPresent();
+    for (String name : stable.storage().replicas().keySet()) {
+      RecordHolders holders =
+          RecordHolders.of(context, name).orElse(new RecordHolders(context, stable));
+      List<String> stopped = holders.pods().stream().filter(holders::hasStopped).toList();
+      if (!holders.couldHoldAllCopies(stopped, name)) {
         continue;
       }
-      // Hibernation starts only if every namespace survives it or its loss is accepted.
-      boolean hibernates = context.operatorState().hibernation().isPresent();
       List<String> emptied =
           stopped.stream()
               .filter(
                   pod ->
-                      !(hibernates || holders.readsOldFiles(pod, namespace.getKey()))
+                      !(hibernates || holders.findsOldFiles(pod, name).is(true))
                           || holders.hasLostPvc(pod)
                           || holders.wasRemoved(pod)
-                          || wasEmptied(updated, holders, pod, namespace.getValue()))
+                          || wasEmptied(updated, holders, pod, holders.replicas(name)))
               .toList();
-      if (emptied.size() >= namespace.getValue()) {
-        namespaces.add(namespace.getKey());
+      if (holders.couldHoldAllCopies(emptied, name)) {
+        namespaces.add(name);
         pods.addAll(emptied);
       }
     }
@@ -214,7 +239,7 @@ public final class DataLossDetector {
                 new PossibleDataLoss(
                     namespaces, List.copyOf(pods), time, PossibleDataLoss.Kind.STORAGE_LOST));
     // An accepted loss, such as that of a cache, must not hide a loss in the other namespace.
-    return namespaces.stream().allMatch(namespace -> context.dataLossOverride().covers(namespace))
+    return records.stream().allMatch(loss -> isAccepted(context, loss))
         ? RecordHolders.latest(context)
             .flatMap(latest -> overwritten(latest, time).or(() -> unflushedWrites(latest, time)))
             .or(() -> records)
@@ -243,12 +268,12 @@ public final class DataLossDetector {
             > 1;
     Set<String> namespaces = new TreeSet<>();
     Set<String> pods = new TreeSet<>();
-    for (Map.Entry<String, Integer> namespace : holders.storedReplicas().entrySet()) {
+    for (String name : holders.storedReplicas().keySet()) {
       for (FormedCluster cluster : formedSince) {
-        List<String> missed = missedBy(cluster, holders, namespace.getValue());
-        if ((isSplit || missed.size() >= namespace.getValue())
-            && !context.dataLossOverride().covers(namespace.getKey())) {
-          namespaces.add(namespace.getKey());
+        List<String> missed = missedBy(cluster, holders, holders.replicas(name));
+        if ((isSplit || holders.couldHoldAllCopies(missed, name))
+            && !isAccepted(context, name, missed, PossibleDataLoss.Kind.OVERWRITTEN)) {
+          namespaces.add(name);
           pods.addAll(missed);
         }
       }
@@ -270,9 +295,13 @@ public final class DataLossDetector {
   private static List<String> missedBy(FormedCluster cluster, RecordHolders holders, int replicas) {
     // Restarted servers do not report in which order they came back. Unless min-cluster-size
     // prevented it, the first server may have served alone before the operator could see that.
-    boolean wasUnguarded =
+    int minimum =
         cluster.nodes().values().stream()
-            .anyMatch(node -> node.minClusterSize().orElse(1) <= holders.pods().size() - replicas);
+            .mapToInt(node -> node.minClusterSize().orElse(1))
+            .min()
+            .orElse(1);
+    boolean wasUnguarded =
+        minimum <= holders.pods().size() - replicas || mayHaveTakenTurns(holders, minimum);
     List<String> intact = holders.intact();
     return holders.pods().stream()
         .filter(
@@ -281,6 +310,18 @@ public final class DataLossDetector {
                     || (cluster.isFullyObserved() && !cluster.pods().contains(pod))
                     || (wasUnguarded && holders.hasStopped(pod)))
         .toList();
+  }
+
+  /**
+   * Returns whether two groups of holders may have served one after the other, so that the second
+   * group lacked the writes of the first. With two pods, for example, either pod reaches the
+   * minimum alone. The operator normally records which pod remains. If all holders have stopped
+   * without such a record, it cannot tell which of them served last.
+   */
+  private static boolean mayHaveTakenTurns(RecordHolders holders, int minimum) {
+    return 2 * minimum <= holders.pods().size()
+        && holders.snapshot().sources().isEmpty()
+        && holders.pods().stream().allMatch(holders::hasStopped);
   }
 
   /**
@@ -301,11 +342,11 @@ public final class DataLossDetector {
             .toList();
     boolean allStopped = stopped.size() == snapshot.pods().size();
     List<String> namespaces =
-        snapshot.storage().replicas().entrySet().stream()
+        snapshot.storage().replicas().keySet().stream()
             .filter(
-                replicas -> killed.size() >= (allStopped ? 1 : Math.max(1, replicas.getValue())))
-            .map(Map.Entry::getKey)
-            .filter(namespace -> !context.dataLossOverride().covers(namespace))
+                name ->
+                    (allStopped && !killed.isEmpty()) || holders.couldHoldAllCopies(killed, name))
+            .filter(name -> !context.dataLossOverride().covers(name, Loss.onlyOn(killed)))
             .toList();
     if (namespaces.isEmpty()) {
       return Optional.empty();

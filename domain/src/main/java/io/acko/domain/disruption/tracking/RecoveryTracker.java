@@ -40,15 +40,10 @@ final class RecoveryTracker {
         return state.withHolders(snapshot(context, cluster.key(), cluster.pods()));
       }
     }
-    if (holders.isEmpty()) {
-      return state;
-    }
-    StableClusterSnapshot before = holders.get().snapshot();
-    List<String> joined = joined(clusters, holders.get().pods());
-    if (joined.isEmpty()) {
-      return state;
-    }
-    return state.withHolders(before.withMembersOf(snapshot(context, before.clusterKey(), joined)));
+    return holders
+        .flatMap(known -> withJoinedPods(known, clusters))
+        .map(state::withHolders)
+        .orElse(state);
   }
 
   /**
@@ -62,21 +57,40 @@ final class RecoveryTracker {
   }
 
   /**
-   * Returns the pods to add to the holders. A pod holds records from the time at which it joins,
-   * because the other nodes drop each partition that has moved to it. No pod is added if there is
-   * only one holder. Until the migrations have ended, that node has the only copy of some records,
-   * so no other pod can take its place.
+   * Returns the holders with the pods that have joined them; empty if no pod has. A pod holds
+   * records from the time at which it joins, because the other nodes drop each partition that has
+   * moved to it.
+   *
+   * <p>Each of the earlier holders may have the only copy of some records. That is so if one node
+   * ran alone, or if as many pods as there are replicas have lost their storage. These holders then
+   * become the sources, and the emptied pods count as new holders.
    */
-  private static List<String> joined(List<FormedCluster> clusters, List<String> holders) {
-    if (holders.size() == 1) {
-      return List.of();
+  private static Optional<StableClusterSnapshot> withJoinedPods(
+      RecordHolders holders, List<FormedCluster> clusters) {
+    StableClusterSnapshot before = holders.snapshot();
+    List<String> all = holders.pods();
+    List<String> intact = holders.intact();
+    boolean hasSingleCopies =
+        all.size() == 1
+            || (intact.size() < all.size()
+                && holders
+                    .protectedReplicas()
+                    .filter(replicas -> holders.couldHoldAllCopies(holders.without(all), replicas))
+                    .isPresent());
+    List<String> known = hasSingleCopies ? intact : all;
+    List<String> joined =
+        clusters.stream()
+            .map(FormedCluster::pods)
+            .filter(pods -> !Collections.disjoint(pods, known))
+            .flatMap(List::stream)
+            .filter(pod -> !known.contains(pod))
+            .toList();
+    if (joined.isEmpty()) {
+      return Optional.empty();
     }
-    return clusters.stream()
-        .map(FormedCluster::pods)
-        .filter(pods -> !Collections.disjoint(pods, holders))
-        .flatMap(List::stream)
-        .filter(pod -> !holders.contains(pod))
-        .toList();
+    StableClusterSnapshot added = snapshot(holders.context(), before.clusterKey(), joined);
+    return Optional.of(
+        hasSingleCopies ? before.copiedFrom(intact, added) : before.withMembersOf(added));
   }
 
   /**
@@ -87,15 +101,9 @@ final class RecoveryTracker {
     if (cluster.key().equals(holders.snapshot().clusterKey())) {
       return false;
     }
-    List<String> intact = holders.intact();
-    if (cluster.pods().containsAll(intact)) {
-      return true;
-    }
-    List<String> missing =
-        holders.pods().stream()
-            .filter(pod -> !intact.contains(pod) || !cluster.pods().contains(pod))
-            .toList();
-    return missing.size() < RequiredMembers.protectedReplicas(holders).orElse(1);
+    return cluster.pods().containsAll(holders.intact())
+        || !holders.couldHoldAllCopies(
+            holders.without(cluster.pods()), holders.protectedReplicas().orElse(1));
   }
 
   private static StableClusterSnapshot snapshot(

@@ -3,6 +3,7 @@ package io.acko.domain.policy.lifecycle;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedPod;
@@ -63,11 +64,19 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   private boolean mayGoWithout(List<String> missing) {
-    return mayLoseAll() && missing.stream().noneMatch(this::isStarting);
+    return mayLose(missing) && missing.stream().noneMatch(this::isStarting);
   }
 
-  private boolean mayLoseAll() {
-    return context.safety().allowsTotalDataLoss();
+  private boolean mayLose(List<String> missing) {
+    return context.safety().acceptsInAllNamespaces(Loss.onlyOn(withoutServer(missing)));
+  }
+
+  /**
+   * Returns the pods whose records a resume would give up. While one pod is down, the other servers
+   * form no cluster, so they are missing too. They respond, however, and keep their records.
+   */
+  private List<String> withoutServer(List<String> missing) {
+    return missing.stream().filter(pod -> context.observed().node(pod).known().isEmpty()).toList();
   }
 
   private boolean isStarting(String name) {
@@ -118,7 +127,7 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
                 + remedy(missing);
     return new PolicyResult.Wait(
         new WaitReason(
-            Reason.RESUMING, what, mayLoseAll() ? Optional.of(RECHECK) : Optional.empty()));
+            Reason.RESUMING, what, mayLose(missing) ? Optional.of(RECHECK) : Optional.empty()));
   }
 
   private String remedy(List<String> missing) {
@@ -139,8 +148,11 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
       return repair;
     }
     return repair
-        + ", or resume without its records; "
-        + override.hint(ServerConfig.namespaceNames(context.spec()));
+        + ", or resume without its records"
+        + MinClusterSize.outageWithout(context.safety(), withoutServer(missing))
+        + "; "
+        + override.hint(
+            ServerConfig.namespaceNames(context.spec()), Loss.onlyOn(withoutServer(missing)));
   }
 
   /**
@@ -185,13 +197,13 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   /**
    * Ends the resume. Until now min-cluster-size required all members, so it is lowered on the ready
    * servers. {@code MinClusterSizePolicy} takes over afterwards, and corrects the value on the
-   * other servers.
+   * other servers. If too few servers are ready, it corrects all of them.
    */
   private PolicyResult done() {
     List<AerospikeEndpoint> servers = context.observed().servers();
-    int size = Math.min(servers.size(), MinClusterSize.outsideHibernation(context.safety()).size());
+    int size = MinClusterSize.outsideHibernation(context.safety()).size();
     List<WriteStep> steps =
-        hibernation.memberPods().size() > 1 && !servers.isEmpty()
+        hibernation.memberPods().size() > 1 && servers.size() >= size
             ? List.of(setMinClusterSize(context, servers, size))
             : List.of();
     PersistedOperatorState resumed = context.operatorState().withHibernation(Optional.empty());

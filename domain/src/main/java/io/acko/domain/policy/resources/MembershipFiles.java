@@ -1,6 +1,7 @@
 package io.acko.domain.policy.resources;
 
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RequiredMembers;
@@ -119,7 +120,8 @@ final class MembershipFiles {
             .anyMatch(server -> members.contains(server.pod()))
         || (context.pvcs().all().stream()
                 .anyMatch(pvc -> pvc.isBound() && members.contains(pvc.pod()))
-            && !context.safety().allowsTotalDataLoss());
+            && !context.safety().acceptsInAllNamespaces(Loss.RECORDS)
+            && !context.safety().acceptsInAllNamespaces(Loss.onlyOn(members)));
   }
 
   private JsonObject members(List<String> pods) {

@@ -79,7 +79,7 @@ public final class PvcPolicy implements ReconcilePolicy {
     boolean changes =
         marked
             ? topology.forPod(pvc.pod()).isPresent()
-            : isScaledDown(context.spec(), topology, pvc)
+            : isScaledDown(context, topology, pvc)
                 && !hasPod(context.observed(), pvc)
                 && context.operatorState().journal().scaleDown().isEmpty();
     return changes && !pvc.isOfOtherCluster(context.resource().uid()) && !pvc.object().terminating()
@@ -184,7 +184,7 @@ public final class PvcPolicy implements ReconcilePolicy {
         && pvc.isMarkedBy(context.resource().uid())
         && !hasPod(context.observed(), pvc)
         && pvc.isCascadeDeleted(spec)
-        && isScaledDown(spec, topology, pvc);
+        && isScaledDown(context, topology, pvc);
   }
 
   /**
@@ -192,7 +192,12 @@ public final class PvcPolicy implements ReconcilePolicy {
    * hibernated pod, and for a member whose StatefulSet was scaled down manually: see {@link
    * RackStatefulSet#retainedReplicas}.
    */
-  private static boolean isScaledDown(ClusterSpec spec, RackTopology topology, Pvc pvc) {
+  private static boolean isScaledDown(ReconcileContext context, RackTopology topology, Pvc pvc) {
+    ClusterSpec spec = context.spec();
+    if (pvc.ordinal() < spec.sizeOf(pvc.rack())
+        && ClusterPvcs.isOfUnfinishedScaleUp(context.observed(), pvc.object())) {
+      return false;
+    }
     Optional<RackStatefulSet> set = topology.forRack(pvc.rack());
     return set.map(one -> one.isObserved() && pvc.ordinal() >= one.retainedReplicas())
         .orElseGet(() -> spec.rack(pvc.rack()).isEmpty());

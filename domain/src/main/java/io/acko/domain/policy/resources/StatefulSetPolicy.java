@@ -24,7 +24,7 @@ import io.acko.domain.state.topology.PodProfile;
 import io.acko.domain.state.topology.PodSpecHashAlias;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RemovedRacks;
-import io.acko.domain.status.StableClusterSnapshot;
+import io.acko.domain.status.DisruptionState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -81,10 +81,10 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
    * PVCs as stale.
    */
   private static boolean wouldRestoreFormerMember(ReconcileContext context) {
-    Optional<StableClusterSnapshot> stable = context.operatorState().disruption().lastStable();
-    return stable.isPresent()
+    DisruptionState history = context.operatorState().disruption();
+    return history.lastStable().isPresent()
         && context.topology().scaledDownManually().stream()
-            .anyMatch(set -> stable.get().replicasOf(set.name()) < set.retainedReplicas());
+            .anyMatch(set -> history.replicasOf(set.name()) < set.retainedReplicas());
   }
 
   /**

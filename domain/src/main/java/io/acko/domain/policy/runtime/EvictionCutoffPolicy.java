@@ -6,6 +6,7 @@ import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.plan.WriteStep;
@@ -59,7 +60,8 @@ public final class EvictionCutoffPolicy implements ReconcilePolicy {
     Assessment crash =
         scaleUp.before().starting(context.safety().members(), node -> node.restarted(List.of()));
     if (stopsWrites(crash.withoutCutoff(namespace), namespace) && !stopsWrites(crash, namespace)) {
-      String consent = DataLossOverride.of(context.resource()).hint(List.of(namespace));
+      String consent =
+          DataLossOverride.of(context.resource()).hint(List.of(namespace), Loss.EVICTED_RECORDS);
       return PolicyResult.waitFor(
           Reason.CAPACITY_THRESHOLD,
           "The scale-up is waiting: %s; wait until then, or add more pods at once; alternatively, %s"

@@ -2,12 +2,12 @@ package io.acko.domain.policy.safety;
 
 import io.acko.domain.api.Provisional;
 import io.acko.domain.capacity.Assessment;
-import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.NodeMemory;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.checks.CapacityChecks;
 import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.TemplateResolution;
@@ -56,22 +56,17 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
    */
   private static PolicyResult byForecast(ReconcileContext context, CapacityFacts facts) {
     DataLossOverride consent = DataLossOverride.of(context.resource());
-    List<Assessment> racks = facts.ofLimits();
-    for (Assessment rack : racks) {
+    for (Assessment rack : facts.ofLimits()) {
       for (Usage breach : rack.breaches()) {
-        if (!consent.covered().contains(breach.namespace())) {
+        if (!consent.covers(breach)) {
           if (CapacityChecks.awaitsTtlCount(context.safety(), breach)) {
             return PolicyResult.waitFor(
                 Reason.USAGE_UNKNOWN, NOT_APPLIED + CapacityChecks.RECOUNTING, RECHECK);
           }
-          List<String> names = List.of(breach.namespace());
-          // The annotation applies to all racks. If any rack would evict records, the hint must
-          // therefore warn of data loss.
-          boolean evicts =
-              racks.stream()
-                  .anyMatch(
-                      one -> one.breaches(Limit.Outcome.EVICTS).containsKey(breach.namespace()));
-          String hint = evicts ? consent.hint(names) : consent.stopWritesHint(names);
+          String hint =
+              consent.hint(
+                  List.of(breach.namespace()),
+                  breach.evicts() ? Loss.EVICTED_RECORDS : Loss.STOPPED_WRITES);
           return PolicyResult.waitFor(
               breach.evicts() ? Reason.SPEC_WOULD_LOSE_DATA : Reason.INSUFFICIENT_CAPACITY,
               NOT_APPLIED + rack.explain(breach) + "; " + hint,
@@ -99,7 +94,8 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
           Reason.SPEC_WOULD_LOSE_DATA,
           NOT_APPLIED
               + "namespace %s may evict records with the new size, threshold or replication factor. The operator cannot check this, because %s. Revert that edit until the cluster runs. Alternatively, %s"
-                  .formatted(evicting.getFirst(), why, consent.hint(evicting)));
+                  .formatted(
+                      evicting.getFirst(), why, consent.hint(evicting, Loss.EVICTED_RECORDS)));
     }
     if (tightened.isEmpty() || podsMayNeedSpec(context)) {
       return new PolicyResult.InSync();
@@ -113,7 +109,7 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
                     first.namespace(),
                     first.limit().setting(),
                     why,
-                    consent.stopWritesHint(namespaces(tightened.stream()))),
+                    consent.hint(namespaces(tightened.stream()), Loss.STOPPED_WRITES)),
         RECHECK);
   }
 

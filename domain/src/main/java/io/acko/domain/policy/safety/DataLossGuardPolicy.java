@@ -2,6 +2,7 @@ package io.acko.domain.policy.safety;
 
 import io.acko.domain.api.Provisional;
 import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.policy.PolicyResult;
@@ -65,14 +66,16 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
   private static Optional<PolicyResult> unlessOverridden(
       ReconcileContext context, Stream<String> namespaces, String why) {
     DataLossOverride consent = DataLossOverride.of(context.resource());
-    List<String> names = namespaces.filter(name -> !consent.covers(name)).distinct().toList();
+    List<String> names =
+        namespaces.filter(name -> !consent.covers(name, Loss.RECORDS)).distinct().toList();
     if (names.isEmpty()) {
       return Optional.empty();
     }
 
     String what = "The spec is not applied: namespace " + names.getFirst() + " " + why + " or, ";
     return Optional.of(
-        PolicyResult.waitFor(Reason.SPEC_WOULD_LOSE_DATA, what + consent.hint(names)));
+        PolicyResult.waitFor(
+            Reason.SPEC_WOULD_LOSE_DATA, what + consent.hint(names, Loss.RECORDS)));
   }
 
   /** Returns the non-empty namespaces that are in a ConfigMap but not in the spec. */

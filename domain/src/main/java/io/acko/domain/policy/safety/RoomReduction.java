@@ -96,11 +96,7 @@ public final class RoomReduction {
     DataLossOverride consent = DataLossOverride.of(context.resource());
     List<Usage> tightened =
         new ArrayList<>(TighterLimits.between(earlier, context.spec(), context.names()));
-    tightened.removeIf(
-        usage ->
-            usage.evicts()
-                ? consent.covers(usage.namespace())
-                : consent.covered().contains(usage.namespace()));
+    tightened.removeIf(consent::covers);
     if (!tightened.isEmpty()) {
       tightened.retainAll(TighterLimits.between(applied.get(), context.spec(), context.names()));
     }

@@ -1,6 +1,7 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.disruption.tracking.DataLossDetector;
+import io.acko.domain.disruption.facts.RecordHolders;
+import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -209,7 +210,9 @@ final class CopyCounter {
       return Optional.of("a full replica may lack writes");
     }
     List<String> lost = List.copyOf(state.lostNodes().keySet());
-    if (!lost.isEmpty() && DataLossDetector.mayHoldAllReplicas(lost, namespace, state)) {
+    if (!lost.isEmpty()
+        && RecordHolders.couldHoldAllCopies(
+            SafetyContext.of(observed, input.operatorState(), input.now()), lost, namespace)) {
       return Optional.of("all replicas of some records may have left");
     }
     boolean migrating =

@@ -1,8 +1,10 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
+import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RestartDowntime;
-import io.acko.domain.disruption.tracking.DataLossDetector;
+import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
@@ -80,7 +82,9 @@ final class DataProblems {
     }
     DisruptionState state = input.operatorState().disruption();
     Problem.Severity whileItLasts =
-        planned.explainsAllAbsences() && isAccepted(input, loss.namespaces())
+        planned.explainsAllAbsences()
+                && (isAccepted(input, loss.namespaces(), Loss.RECORDS)
+                    || isAccepted(input, loss.namespaces(), Loss.onlyOn(loss.pods())))
             ? Problem.Severity.INFO
             : Problem.Severity.CRITICAL;
     ClusterKey key = input.observed().resource().key();
@@ -103,9 +107,10 @@ final class DataProblems {
                     "acko restore %s -n %s".formatted(key.name(), key.namespace())));
   }
 
-  /** Returns whether the user has accepted data loss in all these Aerospike namespaces. */
-  private static boolean isAccepted(StatusInput input, List<String> namespaces) {
-    return namespaces.stream().allMatch(DataLossOverride.of(input.observed().resource())::covers);
+  /** Returns whether the user has accepted this loss in all these Aerospike namespaces. */
+  private static boolean isAccepted(StatusInput input, List<String> namespaces, Loss loss) {
+    DataLossOverride consent = DataLossOverride.of(input.observed().resource());
+    return namespaces.stream().allMatch(name -> consent.covers(name, loss));
   }
 
   private static boolean hasReturned(StatusInput input, List<Problem> podProblems, String pod) {
@@ -152,10 +157,11 @@ final class DataProblems {
     // A node stays listed as lost until the migrations after its return have ended.
     List<String> absent =
         lost.stream().filter(pod -> !hasReturned(input, podProblems, pod)).toList();
+    SafetyContext context = SafetyContext.of(input.inEffect(), input.operatorState(), input.now());
     List<String> withoutReplica =
         state.lastStable().stream()
             .flatMap(stable -> stable.storage().replicas().keySet().stream())
-            .filter(namespace -> DataLossDetector.mayHoldAllReplicas(absent, namespace, state))
+            .filter(namespace -> RecordHolders.couldHoldAllCopies(context, absent, namespace))
             .toList();
     if (withoutReplica.isEmpty() && planned.isOnTrack()) {
       return Optional.empty();
@@ -169,7 +175,7 @@ final class DataProblems {
     String message = "Some records may be stored only on " + pods;
 
     Optional<String> downtime = RestartDowntime.describe(input.observed().resource(), state);
-    if (downtime.isEmpty() && isAccepted(input, withoutReplica)) {
+    if (downtime.isEmpty() && isAccepted(input, withoutReplica, Loss.UPDATES)) {
       downtime = Optional.of("You have accepted that");
     }
     if (downtime.isPresent() && planned.explainsAllAbsences()) {

@@ -94,18 +94,16 @@ public final class ScaleUpCalculator {
   }
 
   /**
-   * Returns the last stable replica count of a deleted StatefulSet. Its pods may still run ({@code
+   * Returns how many pods of a deleted StatefulSet may have records. Its pods may still run ({@code
    * kubectl delete --cascade=orphan}), and a new StatefulSet with fewer replicas would delete the
    * surplus pods.
    */
   private static int lastKnownReplicas(ObservedCluster observed, int rack) {
     String set = observed.names().statefulSet(rack).name();
-    return observed
-        .storedState()
-        .disruption()
-        .lastStable()
-        .map(one -> one.replicasOf(set))
-        .orElseGet(() -> ClusterPvcs.inheritedReplicas(observed, rack));
+    DisruptionState history = observed.storedState().disruption();
+    return history.lastStable().or(history::holders).isPresent()
+        ? history.replicasOf(set)
+        : ClusterPvcs.inheritedReplicas(observed, rack);
   }
 
   /**

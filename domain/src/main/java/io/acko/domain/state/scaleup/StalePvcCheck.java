@@ -107,7 +107,8 @@ public final class StalePvcCheck {
   }
 
   /**
-   * Returns whether the PVC of an additional pod has stale data. That is so in three cases:
+   * Returns whether the PVC of an additional pod has stale data. The PVC of an unfinished scale-up
+   * does not. Any other PVC is stale in three cases:
    *
    * <ul>
    *   <li>The rack's StatefulSet exists, so the earlier pod was scaled down.
@@ -119,6 +120,9 @@ public final class StalePvcCheck {
   private static boolean isStale(ObservedCluster observed, Rack rack, ObservedObject pvc) {
     boolean owned =
         ClusterPvcs.clusterUid(pvc).equals(Optional.of(observed.resource().uid().text()));
+    if (ClusterPvcs.isOfUnfinishedScaleUp(observed, pvc)) {
+      return false;
+    }
     return RackTopology.of(observed).forRack(rack.id()).isPresent()
         || ClusterPvcs.isMarkedStale(pvc)
         || (!owned && observed.resource().status().appliedSpec().isPresent());

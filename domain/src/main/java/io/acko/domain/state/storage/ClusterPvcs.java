@@ -1,6 +1,7 @@
 package io.acko.domain.state.storage;
 
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.spec.ClusterSpec;
@@ -48,6 +49,25 @@ public record ClusterPvcs(List<Pvc> all) {
   /** Returns whether a PVC records that its pod was removed from the cluster. */
   public static boolean isMarkedStale(ObservedObject pvc) {
     return pvc.body().map("metadata").map("annotations").isTrue(ObjectNames.STALE);
+  }
+
+  /**
+   * Returns whether this cluster has created the PVC since it was last stable. The PVC's pod may
+   * have joined while the operator was not watching, so the PVC may have the only copy of some
+   * records and must not count as stale.
+   */
+  public static boolean isOfUnfinishedScaleUp(ObservedCluster observed, ObservedObject pvc) {
+    ClusterResource resource = observed.resource();
+    return !isMarkedStale(pvc)
+        && pvc.label(ObjectNames.INSTANCE_LABEL).equals(Optional.of(resource.key().name()))
+        && clusterUid(pvc).stream().allMatch(resource.uid().text()::equals)
+        && observed.storedState().journal().scaleDown().isEmpty()
+        && observed
+            .storedState()
+            .disruption()
+            .lastStable()
+            .flatMap(stable -> pvc.creationTime().filter(stable.since()::isBefore))
+            .isPresent();
   }
 
   /**

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
  * @param replicas its current {@code spec.replicas}
  * @param pods the pod names by ordinal
  * @param hibernatedReplicas the replica count to restore after hibernation; otherwise 0
- * @param stableReplicas the replica count when the cluster was last stable, without a pod that the
- *     operator is scaling down; 0 during hibernation
+ * @param stableReplicas the replica count that includes every pod that may have current records,
+ *     without a pod that the operator is scaling down; 0 during hibernation
  */
 public record RackStatefulSet(
     ObservedObject object,
@@ -66,7 +66,7 @@ public record RackStatefulSet(
   }
 
   static int stableReplicas(String name, PersistedOperatorState stored) {
-    int members = stored.disruption().lastStable().map(one -> one.replicasOf(name)).orElse(0);
+    int members = stored.disruption().replicasOf(name);
     for (Disruption entry : stored.journal().entries()) {
       if (entry.type() instanceof DisruptionType.ScaleDown(String set, int before, var _)
           && set.equals(name)) {

@@ -60,9 +60,9 @@ public record RemovedMembers(int rack, List<String> pods, boolean deleted) {
   }
 
   /**
-   * Returns the replica count that a rack needs to run its members of the last stable cluster. If
-   * the status records no stable cluster, for example because the Go operator wrote it, the rack's
-   * size in the applied spec is used instead.
+   * Returns the replica count that a rack needs to run the pods that may have records. If the
+   * status records no stable cluster, for example because the Go operator wrote it, the rack's size
+   * in the applied spec is used instead.
    */
   public static int memberCount(ObservedCluster observed, int rack) {
     PersistedOperatorState stored = observed.storedState();

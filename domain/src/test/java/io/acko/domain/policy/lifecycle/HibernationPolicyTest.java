@@ -6,6 +6,7 @@ import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -236,7 +237,7 @@ class HibernationPolicyTest {
 
     assertThat(condition(cluster, ConditionType.DISRUPTION_BLOCKED).message())
         .as("the command is shown on request")
-        .contains("allow-data-loss=test@");
+        .contains("allow-data-loss=test:demo-0-");
   }
 
   /** Otherwise a late pod would keep the raised min-cluster-size after the resume has ended. */
@@ -255,10 +256,10 @@ class HibernationPolicyTest {
   @Test
   void overrideResumesWithoutFailedPod() {
     TestCluster cluster = woken(sleeping(3));
-    cluster.pod("demo-0-1").down("CrashLoopBackOff");
+    cluster.pod("demo-0-1").down("CrashLoopBackOff").unreachable();
     assertThat(ScaleDowns.next(cluster, WHILE)).as("no override").isEmpty();
 
-    cluster.allowDataLoss("test");
+    cluster.accept(Loss.onlyOn(List.of("demo-0-1")), "test");
     List<WriteStep> steps = ScaleDowns.next(cluster, WHILE);
 
     assertThat(((WriteStep.SendInfoCommands) steps.getFirst()).nodes())

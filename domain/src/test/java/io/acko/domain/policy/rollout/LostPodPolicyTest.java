@@ -152,7 +152,7 @@ class LostPodPolicyTest {
     node(cluster.joined("AB1"), State.UNREACHABLE, false);
 
     assertThat(ScaleDowns.next(cluster, LONG)).isEmpty();
-    assertThat(blocked(cluster)).isEqualTo("RecordsOnLostNode");
+    assertThat(blocked(cluster)).isEqualTo("TooManyNodesLost");
   }
 
   @Test

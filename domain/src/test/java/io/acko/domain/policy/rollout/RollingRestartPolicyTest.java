@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ServerContainerState;
@@ -340,7 +341,7 @@ class RollingRestartPolicyTest {
 
     assertThat(takenWithin(cluster, Duration.ofMinutes(5))).isEmpty();
     assertThat(cluster.status().phaseReason()).contains("demo-0-2 formed a separate cluster");
-    cluster.allowDataLoss("test");
+    cluster.accept(Loss.onlyOn(List.of("demo-0-2")), "test");
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.spec.ClusterSpec;
@@ -28,7 +29,11 @@ class CapacityGuardPolicyTest {
     TestCluster cluster = edited(limit);
 
     assertThat(waitOf(cluster)).contains(reason);
-    assertThat(waitOf(cluster.allowDataLoss("test"))).isEmpty();
+    boolean evicts = reason == Reason.SPEC_WOULD_LOSE_DATA;
+    cluster.accept(evicts ? Loss.STOPPED_WRITES : Loss.EVICTED_RECORDS, "test");
+    assertThat(waitOf(cluster)).as("consent to the other outcome").contains(reason);
+    cluster.accept(evicts ? Loss.EVICTED_RECORDS : Loss.STOPPED_WRITES, "test");
+    assertThat(waitOf(cluster)).isEmpty();
   }
 
   @ParameterizedTest
@@ -61,7 +66,7 @@ class CapacityGuardPolicyTest {
 
     assertThat(cluster.observed().resource().isSpecAccepted()).isFalse();
     assertThat(waitOf(cluster)).contains(Reason.USAGE_UNKNOWN);
-    assertThat(waitOf(cluster.allowDataLoss("test"))).isEmpty();
+    assertThat(waitOf(cluster.accept(Loss.STOPPED_WRITES, "test"))).isEmpty();
   }
 
   @Test

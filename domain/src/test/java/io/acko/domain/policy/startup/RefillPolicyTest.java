@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.DisruptionCheckResult;
 import io.acko.domain.disruption.ReconcileDelays;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
@@ -246,8 +247,10 @@ class RefillPolicyTest {
   void allowedWipeWithoutRoomCountsAsALostReplica() {
     cluster.withPvcs().reconcile();
     fillNodes();
-    cluster.withSpec(TestCluster.changed(REFILL)).allowDataLoss("test");
+    cluster.withSpec(TestCluster.changed(REFILL)).accept(Loss.CRASH_DURING_REFILL, "test");
     awaitRestart();
+    // Without room, the other nodes cannot finish copying the pod's records.
+    cluster.reporting("statistics/migrate_partitions_remaining", "7");
     cluster.reconcile();
     assertThat(commands()).singleElement().asString().startsWith("refill B0B true ");
     cluster.pod(POD).refill(commands().getFirst(), Optional.of(ObservedRefill.EMPTIED));

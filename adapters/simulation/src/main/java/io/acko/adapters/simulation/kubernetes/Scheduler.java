@@ -25,6 +25,7 @@ final class Scheduler implements StoreChange.Listener {
   private final ObjectStore store;
   private List<String> nodes;
   private final TreeSet<String> closed = new TreeSet<>();
+  private final TreeSet<String> unschedulablePods = new TreeSet<>();
   private final TreeMap<String, Instant> unreachable = new TreeMap<>();
   private final TreeMap<String, NodeCapacity> rooms = new TreeMap<>();
   private final ControllerQueue<ObjectKey> queue;
@@ -59,6 +60,15 @@ final class Scheduler implements StoreChange.Listener {
     } else {
       closed.remove(host);
       requeueUnscheduled();
+    }
+  }
+
+  void setSchedulable(String pod, boolean schedulable) {
+    if (schedulable) {
+      unschedulablePods.remove(pod);
+      requeueUnscheduled();
+    } else {
+      unschedulablePods.add(pod);
     }
   }
 
@@ -156,7 +166,8 @@ final class Scheduler implements StoreChange.Listener {
   }
 
   private Optional<String> choose(StoredObject pod) {
-    if (SimulatedKubernetes.hasLostVolume(store, pod)) {
+    if (SimulatedKubernetes.hasLostVolume(store, pod)
+        || unschedulablePods.contains(pod.key().name())) {
       return Optional.empty();
     }
     return eligible(pod.spec(), _ -> false).min(Comparator.comparingLong(this::load));

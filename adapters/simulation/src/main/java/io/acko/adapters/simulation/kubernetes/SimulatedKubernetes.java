@@ -192,6 +192,14 @@ public final class SimulatedKubernetes {
     scheduler.cordon(host, cordoned);
   }
 
+  /**
+   * Sets whether new pods with this name find a Kubernetes node. A real pod finds none if its
+   * volume is on a cordoned node.
+   */
+  public void setSchedulable(String pod, boolean schedulable) {
+    scheduler.setSchedulable(pod, schedulable);
+  }
+
   public void setReadinessGate(ObjectKey pod, boolean open) {
     kubelet.setReadinessGate(pod, open);
   }

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  */
 public final class ConsentOracle implements Oracle, MeshListener {
   private static final Pattern REQUEST =
-      Pattern.compile("to accept the data loss.*?allow-data-loss=([\\w,$-]+)@");
+      Pattern.compile("to accept the data loss.*?allow-data-loss=([\\w,:.$-]+)@");
 
   /**
    * How long a needless request may stay in the status. This is longer than the status may lag
@@ -157,7 +157,7 @@ public final class ConsentOracle implements Oracle, MeshListener {
   /** Returns the message that asks for consent, by namespace. */
   private static Map<String, String> requests(StoredObject cluster) {
     Map<String, String> requests = new TreeMap<>();
-    // The command repeats the namespaces that the user has already accepted.
+    // The command repeats the entries that the user has already accepted.
     List<String> accepted =
         List.of(cluster.annotation(DataLossOverride.ANNOTATION).orElse("").split("[,@]", -1));
     for (Condition condition : cluster.clusterStatus().conditionList()) {
@@ -166,6 +166,7 @@ public final class ConsentOracle implements Oracle, MeshListener {
         List<String> names = List.of(request.group(1).split(",", -1));
         names.stream()
             .filter(name -> !accepted.contains(name) || accepted.containsAll(names))
+            .map(entry -> entry.split(":", -1)[0])
             .filter(name -> !refusesDrainsForOneReplica(cluster, condition, name))
             .forEach(name -> requests.put(name, condition.message()));
       }

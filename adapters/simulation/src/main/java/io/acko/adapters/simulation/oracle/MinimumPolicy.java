@@ -1,7 +1,6 @@
 package io.acko.adapters.simulation.oracle;
 
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.LifecycleSettings;
@@ -18,7 +17,8 @@ import java.util.TreeSet;
  *
  * @param overridden whether the spec sets its own value, or the cluster hibernates or resumes
  * @param supported whether the cluster has the latest defaults and starts its pods in parallel
- * @param expendable the Aerospike namespaces that are caches, or whose loss the user allows
+ * @param expendable the Aerospike namespaces that are caches. A consent to data loss does not make
+ *     a namespace expendable
  * @param replicationFactors the values that the spec sets, by Aerospike namespace
  */
 record MinimumPolicy(
@@ -35,10 +35,6 @@ record MinimumPolicy(
     JsonObject config = spec.map("aerospikeConfig");
     LifecycleSettings lifecycle = LifecycleSettings.in(spec);
     Set<String> expendable = new TreeSet<>(lifecycle.cacheNamespaces());
-    cluster
-        .annotation(DataLossOverride.ANNOTATION)
-        .map(DataLossOverride::namespacesIn)
-        .ifPresent(expendable::addAll);
     Map<String, Integer> factors = new TreeMap<>();
     for (JsonObject namespace : config.list("namespaces").maps()) {
       namespace

@@ -44,13 +44,20 @@ final class UserConsent {
               ? coversChange
                   && value.isPresent()
                   && cluster.generation() == change.before().generation()
-              : DataLossOverride.namespacesIn(value.orElse("")).contains(namespace);
+              : acceptsLostRecords(value.orElse(""));
       permanent =
           cluster.spec().map("lifecycle").list("cacheNamespaces").texts().contains(namespace);
     }
     if (isInEffect()) {
       store.list(Kinds.POD).forEach(pod -> pods.add(pod.uid().text()));
     }
+  }
+
+  /** A user who only accepts that writes stop has not accepted the loss of any record. */
+  private boolean acceptsLostRecords(String value) {
+    return DataLossOverride.entriesIn(value).stream()
+        .filter(entry -> !entry.endsWith(":stop-writes"))
+        .anyMatch(entry -> entry.equals(namespace) || entry.startsWith(namespace + ":"));
   }
 
   boolean covers(StoredObject pod) {

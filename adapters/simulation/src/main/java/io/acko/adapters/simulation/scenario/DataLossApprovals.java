@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  */
 public final class DataLossApprovals implements StoreChange.Listener {
   private static final Pattern COMMAND =
-      Pattern.compile(Pattern.quote(DataLossOverride.ANNOTATION) + "=([\\w,$-]+@[0-9a-f]{16})");
+      Pattern.compile(Pattern.quote(DataLossOverride.ANNOTATION) + "=([\\w,:.$-]+@[0-9a-f]{16})");
   private static final Duration REACTION_TIME = Duration.ofSeconds(5);
 
   private final SimulationEngine engine;

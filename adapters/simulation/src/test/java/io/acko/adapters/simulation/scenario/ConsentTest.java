@@ -187,7 +187,7 @@ class ConsentTest {
             Condition.Status.TRUE,
             "LastReplica",
             new DataLossOverride(SimulationEnvironment.CLUSTER, "", "0", List.of())
-                .hint(List.of("test")),
+                .hint(List.of("test"), DataLossOverride.Loss.RECORDS),
             status.observedGeneration(),
             Instant.EPOCH));
     return status.toBuilder().conditions(conditions).build();

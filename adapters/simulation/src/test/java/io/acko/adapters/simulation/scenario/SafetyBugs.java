@@ -117,6 +117,7 @@ final class SafetyBugs {
             new Reading.Known<>(true),
             new Reading.Known<>(true),
             new Reading.Known<>(ObservedMembership.NO_DUPLICATES),
+            new Reading.Known<>(size - 1),
             new Reading.Known<>(new ClusterStableResponse.Stable(size, key))),
         node.migrations(),
         node.host(),

@@ -7,6 +7,7 @@ import io.acko.domain.spec.Uid;
 import io.acko.domain.status.StableClusterSnapshot;
 import io.acko.domain.status.StorageSnapshot;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -23,7 +24,11 @@ record StableSnapshotStatus(
         Map<String, Integer> replicas,
     @JsonPropertyDescription("IDs of the server containers, by pod name.")
         Map<String, String> containers,
-    @JsonPropertyDescription("UIDs of the PVCs, by PVC name.") Map<String, String> pvcs) {
+    @JsonPropertyDescription("UIDs of the PVCs, by PVC name.") Map<String, String> pvcs,
+    @JsonPropertyDescription(
+            "Pods that each have the only copy of some records, until the other pods have "
+                + "received them.")
+        List<String> sources) {
 
   static StableSnapshotStatus of(StableClusterSnapshot stable) {
     return new StableSnapshotStatus(
@@ -32,7 +37,8 @@ record StableSnapshotStatus(
         mapValues(stable.pods(), Uid::text),
         stable.storage().replicas(),
         stable.storage().containers(),
-        stable.storage().pvcs());
+        stable.storage().pvcs(),
+        stable.sources());
   }
 
   StableClusterSnapshot toDomain() {
@@ -41,6 +47,7 @@ record StableSnapshotStatus(
         mapValues(pods, Uid::new),
         startTime,
         new StorageSnapshot(
-            new TreeMap<>(replicas), new TreeMap<>(containers), new TreeMap<>(pvcs)));
+            new TreeMap<>(replicas), new TreeMap<>(containers), new TreeMap<>(pvcs)),
+        sources);
   }
 }

@@ -25,6 +25,7 @@ final class StatisticsCommands {
               "cluster_is_member",
               "cluster_duplicate_nodes",
               "cluster_clock_skew_ms",
+              "heartbeat_connections",
               "uptime",
               "objects",
               "client_connections",
@@ -75,6 +76,9 @@ final class StatisticsCommands {
     live.put("cluster_is_member", Boolean.toString(clusterView.isMember()));
     live.put("cluster_duplicate_nodes", duplicates(clusterView));
     live.put("cluster_clock_skew_ms", Long.toString(Math.abs(server.clock(now()) - now())));
+    live.put(
+        "heartbeat_connections",
+        Integer.toString(Math.max(0, server.connectedServers().size() - 1)));
     live.put("uptime", Long.toString((now() - server.started()) / MILLIS));
     live.put("objects", Integer.toString(objects()));
     live.put("client_connections", Long.toString(connections.open()));

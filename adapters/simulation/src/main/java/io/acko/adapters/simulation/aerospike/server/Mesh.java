@@ -3,6 +3,7 @@ package io.acko.adapters.simulation.aerospike.server;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.adapters.simulation.aerospike.data.BulkRecords;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
+import io.acko.adapters.simulation.aerospike.data.MigrationRate;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.data.SystemMetadata;
 import io.acko.adapters.simulation.aerospike.data.TimerQueue;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
  * <p>Each call first advances the model to the given time, which must not decrease.
  */
 public final class Mesh {
-  private final MeshSettings settings;
+  private MeshSettings settings;
   private final RandomStream random;
   private final TimerQueue time = new TimerQueue();
   private final List<HeartbeatGroup> groups = new ArrayList<>();
@@ -224,12 +225,13 @@ public final class Mesh {
           orphans.make(server);
           settle(server);
         });
-    at(
-        Math.max(until, alone + 1),
-        () -> {
-          server.cutOff(false);
-          seek(server);
-        });
+    at(Math.max(until, alone + 1), () -> reconnect(server));
+  }
+
+  /** Ends the isolation of a node. Its peers must have noticed that isolation already. */
+  public void reconnect(Server server) {
+    server.cutOff(false);
+    seek(server);
   }
 
   /** Called when a server gets a new seed. */
@@ -373,6 +375,11 @@ public final class Mesh {
       checkRoom(server);
       after(10_000, () -> checkRoomPeriodically(server));
     }
+  }
+
+  /** Sets the speed of the migrations that begin from now on. */
+  public void setMigrationRate(MigrationRate rate) {
+    settings = new MeshSettings(settings.partitions(), settings.timings(), rate);
   }
 
   /** Sets the storage that each record takes, so that a few records can fill a namespace. */
