@@ -86,6 +86,7 @@ public final class TestCluster {
     private Optional<PodProblem> problem = Optional.empty();
     private boolean sidecarsReady = true;
     private int runs = 1;
+    private boolean reportedMissingData;
     private Optional<String> configHash = Optional.empty();
     private Optional<List<ObservedPod.Mount>> mounts = Optional.empty();
     private Optional<String> changedIn = Optional.empty();
@@ -119,6 +120,7 @@ public final class TestCluster {
       copy.problem = problem;
       copy.sidecarsReady = sidecarsReady;
       copy.runs = runs;
+      copy.reportedMissingData = reportedMissingData;
       copy.configHash = configHash;
       copy.mounts = mounts;
       copy.changedIn = changedIn;
@@ -180,6 +182,14 @@ public final class TestCluster {
     /** Restarts the server container. */
     public Pod restartContainer() {
       runs++;
+      reportedMissingData = false;
+      return this;
+    }
+
+    /** Restarts the container as the start script does when it finds no data file. */
+    public Pod reportMissingData() {
+      restartContainer();
+      reportedMissingData = true;
       return this;
     }
 
@@ -314,7 +324,8 @@ public final class TestCluster {
                   withAddresses.isPresent(),
                   withAddresses.flatMap(Pod::nonEmpty)))
           .containers(
-              new ObservedPod.Containers(server, problem, Optional.of("run-" + runs), changedIn))
+              new ObservedPod.Containers(
+                  server, problem, Optional.of("run-" + runs), changedIn, reportedMissingData))
           .readiness(
               new ObservedPod.Readiness(
                   ready,

@@ -75,7 +75,12 @@ public final class TestPod {
                 Optional.empty(),
                 false,
                 none),
-            new Containers(ServerContainerState.READY, Optional.empty(), none, none),
+            new Containers(
+                ServerContainerState.READY,
+                Optional.empty(),
+                none,
+                none,
+                /* reportedMissingData= */ false),
             new Readiness(true, Optional.empty(), false, false, false, false),
             Optional.empty(),
             Optional.empty(),
@@ -180,7 +185,8 @@ public final class TestPod {
             ready ? ServerContainerState.READY : ServerContainerState.RUNNING,
             containers.problem(),
             containers.containerRunId(),
-            containers.dynamicConfigRunId());
+            containers.dynamicConfigRunId(),
+            containers.reportedMissingData());
     readiness =
         new Readiness(
             ready,

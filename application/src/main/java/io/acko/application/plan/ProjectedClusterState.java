@@ -91,7 +91,8 @@ public final class ProjectedClusterState {
             ServerContainerState.READY,
             /* problem= */ Optional.empty(),
             /* containerRunId= */ Optional.empty(),
-            /* dynamicConfigRunId= */ Optional.empty());
+            /* dynamicConfigRunId= */ Optional.empty(),
+            /* reportedMissingData= */ false);
     return new ObservedPod(
         name,
         RenderedManifests.NOT_CREATED_YET,

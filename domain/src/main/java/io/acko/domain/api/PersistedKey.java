@@ -497,8 +497,8 @@ public enum PersistedKey {
       "members-have-data",
       "a rack's ConfigMap",
       Writer.OPERATOR,
-      "Present once the pods in members are known to have created their data files. If such"
-          + " a pod later lacks the files, it has lost its volume, and it waits like a new pod."),
+      "The data files and devices that each pod in members must have. If one is missing or"
+          + " empty, the pod has lost records, and it waits like a new pod."),
   MIN_CLUSTER_SIZE(
       Kind.CONFIG_MAP_KEY,
       "min-cluster-size",
@@ -555,6 +555,13 @@ public enum PersistedKey {
       Writer.SERVER_CONTAINER,
       "Shows that the server has started in this pod at least once. Without it, a crashed "
           + "server would look like a server that never started."),
+  MISSING_DATA_REPORTED(
+      Kind.POD_FILE,
+      "/etc/aerospike/missing-data-reported",
+      "a pod",
+      Writer.SERVER_CONTAINER,
+      "Shows that the container has just ended to report a missing data file. The next run "
+          + "removes it, and waits for the other pods instead of ending again."),
   CONF_USED(
       Kind.POD_FILE,
       "/etc/aerospike/aerospike.conf.used",

@@ -1,5 +1,6 @@
 package io.acko.domain.manifest;
 
+import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.StartupFiles;
 import java.util.List;
@@ -31,6 +32,10 @@ final class ServerStartScript {
                   StartupFiles.REQUIRED_MEMBERS,
                   "HAVE_DATA_KEY",
                   StartupFiles.MEMBERS_HAVE_DATA,
+                  "EMPTIED",
+                  ObservedRefill.EMPTIED,
+                  "DATA_MISSING",
+                  PodProblem.DATA_MISSING,
                   "NEVER_STARTED",
                   PodProblem.NEVER_STARTED));
 

@@ -132,12 +132,15 @@ public record ObservedPod(
    * @param problem why a container is waiting or has terminated, such as {@code CrashLoopBackOff}
    * @param containerRunId identifies the current run of the server container; changes on each start
    * @param dynamicConfigRunId the run in which the configuration was last changed dynamically
+   * @param reportedMissingData whether the server container last ended with {@link
+   *     PodProblem#DATA_MISSING}. This stays true after the next run has received the records
    */
   public record Containers(
       ServerContainerState server,
       Optional<PodProblem> problem,
       Optional<String> containerRunId,
-      Optional<String> dynamicConfigRunId) {}
+      Optional<String> dynamicConfigRunId,
+      boolean reportedMissingData) {}
 
   /**
    * The pod's readiness conditions.
@@ -297,7 +300,8 @@ public record ObservedPod(
             state,
             containers.problem(),
             containers.containerRunId(),
-            containers.dynamicConfigRunId());
+            containers.dynamicConfigRunId(),
+            containers.reportedMissingData());
     return new ObservedPod(
         name,
         uid,

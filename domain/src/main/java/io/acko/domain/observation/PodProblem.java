@@ -25,6 +25,12 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
   public static final String NEVER_STARTED = "The server has never started in this pod.";
 
   /**
+   * The beginning of the termination message if the pod should have stored records, but the start
+   * script did not find them. The path follows.
+   */
+  public static final String DATA_MISSING = "A data file is missing, or a device is empty:";
+
+  /**
    * How long a pod may take to mount its volumes before a problem is reported. This time is longer
    * than the kubelet's timeout for attaching and mounting volumes.
    */

@@ -49,9 +49,9 @@ public final class StartupFiles {
   public static final String REQUIRED_MEMBERS = PersistedKey.REQUIRED_MEMBERS.key();
 
   /**
-   * Present once the servers of the {@link #MEMBERS} are known to have created their data files. A
-   * listed pod without those files has then lost its volume, and waits like a pod that is not
-   * listed.
+   * One line per file or device that holds the records of each of the {@link #MEMBERS}: its path in
+   * the server container. A pod tests the paths that its own configuration uses. If one of them is
+   * missing or empty, the pod reports that, and waits like a pod that is not listed.
    */
   public static final String MEMBERS_HAVE_DATA = PersistedKey.MEMBERS_HAVE_DATA.key();
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -72,6 +73,15 @@ public record DisruptionState(
 
   public DisruptionState withHolders(StableClusterSnapshot next) {
     return with(copy -> copy.holders = Optional.of(next));
+  }
+
+  /** Applies a change to {@code lastStable} and to {@code holders}. */
+  public DisruptionState withSnapshots(UnaryOperator<StableClusterSnapshot> change) {
+    return with(
+        copy -> {
+          copy.lastStable = lastStable.map(change);
+          copy.holders = holders.map(change);
+        });
   }
 
   /**

@@ -9,19 +9,36 @@ started=/etc/aerospike/started
 
 conf=/etc/aerospike/aerospike.conf
 
-# A pod can get a new PVC before the operator has removed it from the members. Its server must not
-# make up min-cluster-size in place of a member that has the records.
-has_lost_files() {
-  local key path rest lost=
-  while read -r key path rest; do
-    # A log file has the same keyword, but opens a section.
-    [[ $key == file && $rest != '{' ]] || continue
-    [ ! -s "$path" ] || return 1
-    lost=1
-  done < "$conf"
-  [ -n "$lost" ]
+# A member can lose its data before the operator notices. Its server must not make up
+# min-cluster-size in place of a member that has the records. The operator lists the paths to test.
+find_missing_path() {
+  local text path byte
+  IFS= read -r -d '' text < "$conf"
+  while read -r path; do
+    # During a change, the list also has paths that only the pods with another configuration use.
+    [[ $path == /* && $text == *" $path"$'\n'* ]] || continue
+    # If the path cannot be read, the server starts and reports the cause.
+    if [[ -d ${path%/*} && ! -x ${path%/*} ]]; then continue; fi
+    # The server's header does not begin with a zero byte, but a blank device does.
+    if [[ ! -b $path && ! -s $path ]] || { IFS= read -r -d '' -n 1 byte < "$path" && [ -z "$byte" ]; }; then
+      missing=$path
+      return
+    fi
+  done < /configmap/__HAVE_DATA_KEY__
 }
-if [ -s /configmap/__HAVE_DATA_KEY__ ] && has_lost_files; then
+is_member() { grep -q "^$POD_NAME\." /configmap/__MEMBERS_KEY__ 2>/dev/null; }
+was_refilled() { [ ! -e "$conf.used" ] && grep -qsx __EMPTIED__ /etc/aerospike/.refill; }
+missing=
+find_missing_path 2>/dev/null
+# Only a container that ends can report to the operator. The kubelet restarts it, and that run waits.
+reported=/etc/aerospike/missing-data-reported
+if [ -e "$reported" ]; then
+  rm -f "$reported"
+elif [ -n "$missing" ] && is_member && ! was_refilled && true > "$reported"; then
+  echo "__DATA_MISSING__ $missing" | tee /dev/termination-log
+  exit 0
+fi
+if [ -n "$missing" ]; then
   trap 'exit 143' TERM INT
   bash /configmap/aerospike-init.sh emptied &
   wait $! || exit
@@ -45,7 +62,7 @@ if [ -r /configmap/aerospike.conf ]; then
   read -r required 2>/dev/null < /configmap/__REQUIRED_KEY__
   if [[ $current == [1-9] ]]; then
     minimum=$current
-    if ! grep -q "^$POD_NAME\." /configmap/__MEMBERS_KEY__ 2>/dev/null; then
+    if ! is_member; then
       # A server that lacks the current records counts itself, so it needs one node more.
       if [[ $required == "$current" ]]; then ((minimum += 1)); fi
     elif [[ $required == 1 && $current == 2 ]]; then

@@ -220,6 +220,20 @@ class RecordHoldersTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"2,true", "3,false"})
+  void emptiedPodMayHaveTakenThePlaceOfARestartedOne(String itsMinimum, boolean reported) {
+    TestCluster cluster = stable(3, 2);
+    replaceWithEmptyPod(cluster, "demo-0-2");
+    cluster.addPod("demo-0-1", 0, "A1");
+
+    cluster.joined("A1").reporting("service/min-cluster-size", "2");
+    cluster.pod("demo-0-2").responses().set("service/min-cluster-size", itsMinimum);
+
+    assertThat(loss(cluster))
+        .isEqualTo(Optional.of(PossibleDataLoss.Kind.OVERWRITTEN).filter(_ -> reported));
+  }
+
+  @ParameterizedTest
   @MethodSource("io.acko.domain.disruption.DataLossOverrideTest#losses")
   void noConsentLowersTheMinimumOrHidesAnotherLoss(Loss accepted) {
     TestCluster cluster = stable(3, 2).withSpec(TestCluster.changed(spec(3, 2)));

@@ -3,6 +3,7 @@ package io.acko.domain.manifest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.StartupFiles;
 import java.io.BufferedReader;
@@ -107,32 +108,58 @@ class ServerStartScriptTest {
     assertThat(conf).hasContent("service {\n}\n");
   }
 
+  /** {@code StartScriptCasesTest} in the simulation has the cases for each kind of storage. */
   @Test
-  void memberWithoutItsDataFileStartsOnlyAfterTheOthers() throws Exception {
+  void memberWithoutItsDataFileReportsThatAndStartsOnlyAfterTheOthers() throws Exception {
+    Path data = loseDataFile();
+
+    assertThat(start("exit 5").waitFor()).isZero();
+    assertThat(message()).containsExactly(PodProblem.DATA_MISSING + " " + data);
+    assertThat(start("exit 5").waitFor()).as("the next run waits").isEqualTo(9);
+    assertThat(start("exit 5").waitFor()).as("a later run reports again").isZero();
+
+    try (ServerSocket heartbeat = new ServerSocket(0)) {
+      Files.writeString(
+          directory.resolve(StartupFiles.MEMBERS),
+          "demo-0-1.demo/1\n127.0.0.1/" + heartbeat.getLocalPort());
+      assertThat(start("exit 5").waitFor()).isEqualTo(5);
+    }
+  }
+
+  @Test
+  void podThatTheOperatorKnowsToBeEmptyWaitsWithoutAReport() throws Exception {
+    loseDataFile();
+    Path refill = Files.writeString(directory.resolve(".refill"), ObservedRefill.EMPTIED);
+    assertThat(start("exit 5").waitFor()).as("after a refill").isEqualTo(9);
+
+    Files.delete(refill);
+    Files.writeString(directory.resolve(StartupFiles.MEMBERS), "127.0.0.1/1\n");
+    assertThat(start("exit 5").waitFor()).as("not a member").isEqualTo(9);
+  }
+
+  @Test
+  void testsOnlyThePathsOfItsOwnConfiguration() throws Exception {
+    Path data = loseDataFile();
+    Files.writeString(directory.resolve(StartupFiles.MEMBERS_HAVE_DATA), "true\n" + data + "2\n");
+
+    assertThat(start("exit 5").waitFor()).isEqualTo(5);
+  }
+
+  /**
+   * Makes the pod a member that lacks its data file. The script ends with 9 where it would wait.
+   */
+  private Path loseDataFile() throws IOException {
     Path data = directory.resolve("test.dat");
-    Files.writeString(directory.resolve("aerospike.conf"), "\t\tfile " + data + "\n");
-    // The init script ends with 9 where it would wait.
+    Files.writeString(
+        directory.resolve("aerospike.conf"), "\t\tdirect-files true\n\t\tfile " + data + "\n");
     Files.writeString(
         directory.resolve("aerospike-init.sh"),
         InitContainerScript.TEXT
             .replace("/configmap/", directory + "/")
             .replace("sleep 2", "exit 9"));
-    Path members =
-        Files.writeString(
-            directory.resolve(StartupFiles.MEMBERS), "demo-0-1.demo/1\n127.0.0.1/1\n");
-    assertThat(start("true").waitFor()).as("no server is known to have run").isZero();
-
-    Files.writeString(directory.resolve(StartupFiles.MEMBERS_HAVE_DATA), "true");
-    assertThat(start("true").waitFor()).isEqualTo(9);
-
-    Files.writeString(data, "records");
-    assertThat(start("true").waitFor()).isZero();
-
-    Files.delete(data);
-    try (ServerSocket heartbeat = new ServerSocket(0)) {
-      Files.writeString(members, "demo-0-1.demo/1\n127.0.0.1/" + heartbeat.getLocalPort());
-      assertThat(start("true").waitFor()).isZero();
-    }
+    Files.writeString(directory.resolve(StartupFiles.MEMBERS), "demo-0-1.demo/1\n127.0.0.1/1\n");
+    Files.writeString(directory.resolve(StartupFiles.MEMBERS_HAVE_DATA), data + "\n");
+    return data;
   }
 
   @Test

@@ -119,7 +119,11 @@ class PodProblemTest {
                     Optional.of("node"), none, none, 3000, Optional.empty(), false, none))
             .containers(
                 new ObservedPod.Containers(
-                    ServerContainerState.ABSENT, Optional.empty(), none, none))
+                    ServerContainerState.ABSENT,
+                    Optional.empty(),
+                    none,
+                    none,
+                    /* reportedMissingData= */ false))
             .build();
 
     assertThat(pod.problemAt(Clusters.NOON.plusSeconds(60))).isEmpty();

@@ -224,7 +224,8 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
    * records, even if the removal of its pod has begun.
    */
   private boolean runsUnchanged(String pod) {
-    return samePod(pod).filter(ObservedPod::isServerStarted).isPresent();
+    return samePod(pod).filter(ObservedPod::isServerStarted).isPresent()
+        && !snapshot.storage().isEmptied(pod);
   }
 
   private boolean hasLostRecords(String pod) {

@@ -4,6 +4,7 @@ import io.acko.domain.disruption.checks.NodeLossChecks;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.FormedCluster;
+import io.acko.domain.disruption.facts.MissingDataFiles;
 import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
@@ -214,6 +215,8 @@ public final class DataLossDetector {
                   pod ->
                       !(hibernates || holders.findsOldFiles(pod, name).is(true))
                           || holders.hasLostPvc(pod)
+                          || MissingDataFiles.waiting(holders.snapshot(), context.observed())
+                              .contains(pod)
                           || holders.wasRemoved(pod)
                           || wasEmptied(updated, holders, pod, holders.replicas(name)))
               .toList();
@@ -295,14 +298,10 @@ public final class DataLossDetector {
   private static List<String> missedBy(FormedCluster cluster, RecordHolders holders, int replicas) {
     // Restarted servers do not report in which order they came back. Unless min-cluster-size
     // prevented it, the first server may have served alone before the operator could see that.
-    int minimum =
-        cluster.nodes().values().stream()
-            .mapToInt(node -> node.minClusterSize().orElse(1))
-            .min()
-            .orElse(1);
+    List<String> intact = holders.intact();
+    int minimum = lowestMinimum(cluster, intact);
     boolean wasUnguarded =
         minimum <= holders.pods().size() - replicas || mayHaveTakenTurns(holders, minimum);
-    List<String> intact = holders.intact();
     return holders.pods().stream()
         .filter(
             pod ->
@@ -310,6 +309,22 @@ public final class DataLossDetector {
                     || (cluster.isFullyObserved() && !cluster.pods().contains(pod))
                     || (wasUnguarded && holders.hasStopped(pod)))
         .toList();
+  }
+
+  /**
+   * Returns how few of the intact holders were enough to form this cluster. A node without records
+   * counts towards its own minimum, which the operator or the start script normally raises for
+   * that.
+   */
+  private static int lowestMinimum(FormedCluster cluster, List<String> intact) {
+    int others = (int) cluster.pods().stream().filter(pod -> !intact.contains(pod)).count();
+    return cluster.nodes().entrySet().stream()
+        .mapToInt(
+            node ->
+                node.getValue().minClusterSize().orElse(1)
+                    - (intact.contains(node.getKey()) ? 0 : others))
+        .min()
+        .orElse(1);
   }
 
   /**

@@ -4,6 +4,7 @@ import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.IncompleteReplicas;
 import io.acko.domain.disruption.checks.IneffectiveRestarts;
 import io.acko.domain.disruption.checks.NodeLossChecks;
+import io.acko.domain.disruption.facts.MissingDataFiles;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.Uid;
@@ -27,7 +28,13 @@ public final class DisruptionStateTracker {
 
   /** Returns the stored state, updated with what this observation shows. */
   public static PersistedOperatorState update(ObservedCluster observed, Instant time) {
-    PersistedOperatorState stored = observed.resource().status().operatorState();
+    PersistedOperatorState stored =
+        observed
+            .resource()
+            .status()
+            .operatorState()
+            .withDisruption(
+                state -> state.withSnapshots(one -> MissingDataFiles.track(one, observed)));
     SafetyContext context =
         SafetyContext.of(
             observed,

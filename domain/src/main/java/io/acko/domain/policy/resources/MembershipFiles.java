@@ -10,6 +10,7 @@ import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.storage.ReplicatedStorage;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -55,18 +56,27 @@ final class MembershipFiles {
     RequiredMembers required = minimum.required().get();
     return context
         .owned(context.names().configMap(rack))
-        .map(configMap -> in(configMap.body().map("data")))
+        .map(configMap -> in(configMap.body().map("data")).without(StartupFiles.MEMBERS_HAVE_DATA))
         .filter(present -> stillServes(present, required))
-        .orElseGet(() -> size.overlaidBy(requirement(required)));
+        .orElseGet(() -> size.overlaidBy(requirement(required)))
+        .overlaidBy(requiredPaths(rack));
   }
 
   private JsonObject requirement(RequiredMembers required) {
-    return JsonObject.build()
-        .put(StartupFiles.REQUIRED_MEMBERS, String.valueOf(required.count()))
-        .putText(
-            StartupFiles.MEMBERS_HAVE_DATA, RecordHolders.latest(context.safety()).map(_ -> "true"))
-        .build()
+    return JsonObject.of(StartupFiles.REQUIRED_MEMBERS, String.valueOf(required.count()))
         .overlaidBy(members(required.pods()));
+  }
+
+  /** Without a history, it is unknown whether a server has ever created its files on a PVC. */
+  private JsonObject requiredPaths(int rack) {
+    ClusterSpec applied = context.resource().appliedSpec().orElse(context.spec());
+    String paths =
+        ReplicatedStorage.requiredPaths(applied, context.spec(), rack, context.names()).stream()
+            .map(path -> path + "\n")
+            .collect(Collectors.joining());
+    return paths.isEmpty() || RecordHolders.latest(context.safety()).isEmpty()
+        ? JsonObject.EMPTY
+        : JsonObject.of(StartupFiles.MEMBERS_HAVE_DATA, paths);
   }
 
   /**

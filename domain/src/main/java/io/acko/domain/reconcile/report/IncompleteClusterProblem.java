@@ -2,6 +2,7 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.MinClusterSize;
+import io.acko.domain.disruption.facts.MissingDataFiles;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RequiredMembers;
 import io.acko.domain.disruption.facts.SafetyContext;
@@ -58,6 +59,14 @@ final class IncompleteClusterProblem {
                   "check the network and DNS between the pods"))
           : Optional.empty();
     }
+    List<String> emptied =
+        RecordHolders.latest(context).stream()
+            .flatMap(holders -> MissingDataFiles.waiting(holders.snapshot(), observed).stream())
+            .filter(required.pods()::contains)
+            .toList();
+    if (!emptied.isEmpty() && (!nodes.isEmpty() || observed.servers().isEmpty())) {
+      return Optional.of(missingData(observed, emptied, required));
+    }
     // A ready server that does not respond to the operator may still serve clients.
     if (nodes.isEmpty()
         && (!observed.servers().isEmpty() || heldBack(observed, required).isEmpty())) {
@@ -68,6 +77,34 @@ final class IncompleteClusterProblem {
             observed,
             waitingFor(observed, cause(context, minimum), required),
             "bring the missing pods back. Only if a volume is permanently lost, give up its records by deleting its PVC and its pod"));
+  }
+
+  /**
+   * Explains an outage in which pods wait because they did not find their data. If the other absent
+   * pods are enough to end it, the advice does not give up any PVC.
+   */
+  private static Problem missingData(
+      ObservedCluster observed, List<String> emptied, RequiredMembers required) {
+    String pods = String.join(", ", emptied);
+    List<String> others =
+        required.absent(observed).stream().filter(pod -> !emptied.contains(pod)).toList();
+    String message =
+        "The cluster refuses clients, because a data file is missing, or a device is empty, in these pods: "
+            + pods
+            + (others.isEmpty()
+                ? ""
+                : ". These pods do not run either: " + String.join(", ", others));
+    List<String> rest = required.pods().stream().filter(pod -> !emptied.contains(pod)).toList();
+    if (!others.isEmpty()
+        && rest.size() >= Math.min(required.count(), required.pods().size() - 1)) {
+      return problem(observed, message, "bring back " + String.join(", ", others));
+    }
+    return problem(
+        observed,
+        message,
+        "if a disk is only not mounted, mount it and delete its pod. If the data is permanently lost, delete the PVCs and the pods of "
+            + pods
+            + ". That gives up every record of which no other pod has a copy, also in the files that remain on those PVCs");
   }
 
   /**

@@ -71,12 +71,7 @@ public record NamespaceStorage(
     Storage storage = spec.storageOf(rack);
     Optional<ParsedConfigSection> engine = namespace.stanza("storage-engine");
     List<StorageLocation> files =
-        engine.stream()
-            .flatMap(one -> Stream.of("file", "device").map(one::entries))
-            .flatMap(List::stream)
-            .filter(entry -> !entry.tokens().isEmpty())
-            .map(entry -> StorageLocation.of(entry.tokens().getLast(), storage))
-            .toList();
+        paths(namespace).map(path -> StorageLocation.of(path, storage)).toList();
     Optional<BigInteger> fileSize =
         engine.filter(one -> one.has("file")).flatMap(one -> one.number("filesize"));
     boolean startsEmpty = engine.isPresent() && engine.get().isTrue("cold-start-empty");
@@ -86,6 +81,21 @@ public record NamespaceStorage(
             .anyMatch(volume -> isLocal(volume.source(), spec.storage()));
     return new NamespaceStorage(
         namespace.labelText(), files, fileSize, startsEmpty, deletedOnRestart);
+  }
+
+  /** Returns the paths that the {@link #files} have in the server container of a rack. */
+  Stream<String> paths(ClusterSpec spec, Rack rack, ObjectNames names) {
+    return ServerConfig.of(spec, rack).namespaces(names, spec).stream()
+        .filter(namespace -> namespace.labelText().equals(name))
+        .flatMap(NamespaceStorage::paths);
+  }
+
+  private static Stream<String> paths(ParsedConfigSection namespace) {
+    return namespace.stanza("storage-engine").stream()
+        .flatMap(engine -> Stream.of("file", "device").map(engine::entries))
+        .flatMap(List::stream)
+        .filter(entry -> !entry.tokens().isEmpty())
+        .map(entry -> entry.tokens().getLast());
   }
 
   /**

@@ -2,10 +2,16 @@ package io.acko.domain.state.storage;
 
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Finds the Aerospike namespaces that keep several replicas on PVCs. For these, the operator sets
@@ -25,5 +31,39 @@ public final class ReplicatedStorage {
     factors.keySet().removeAll(spec.lifecycle().cacheNamespaces());
     factors.keySet().removeAll(NonPersistentNamespaces.namespaces(spec, names));
     return Collections.unmodifiableSortedMap(factors);
+  }
+
+  /**
+   * Returns the paths that a pod of the rack must find at its start, or else it lacks records of
+   * these namespaces. The pods have run with {@code applied}, and may already run with {@code
+   * desired}. A file that the change only adds is left out, because no pod needs to have it yet.
+   */
+  public static SortedSet<String> requiredPaths(
+      ClusterSpec applied, ClusterSpec desired, int rackId, ObjectNames names) {
+    SortedSet<String> paths = new TreeSet<>();
+    Optional<Rack> rack = desired.rack(rackId).or(() -> applied.rack(rackId));
+    if (rack.isEmpty()) {
+      return paths;
+    }
+    Rack before = applied.rackOr(rack.get());
+    Rack after = rack.get();
+    Set<String> replicated = factors(desired, names).keySet();
+    List<NamespaceStorage> stored = NamespaceStorage.of(applied, before, names);
+    for (NamespaceStorage next : NamespaceStorage.of(desired, after, names)) {
+      Optional<NamespaceStorage> old =
+          NamespaceStorage.named(stored, next.name())
+              .filter(one -> replicated.contains(one.name()) && one.lossOnRestart().isEmpty());
+      if (old.isEmpty()) {
+        continue;
+      }
+      // If the change drops the records, a pod has them again only once it has the new files.
+      List<StorageLocation> needed =
+          old.get().lossOnChangeTo(next).isPresent() ? next.files() : old.get().files();
+      old.get().paths(applied, before, names).forEach(paths::add);
+      next.paths(desired, after, names)
+          .filter(path -> needed.contains(StorageLocation.of(path, desired.storageOf(after))))
+          .forEach(paths::add);
+    }
+    return paths;
   }
 }

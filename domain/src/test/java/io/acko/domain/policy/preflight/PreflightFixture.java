@@ -96,7 +96,9 @@ final class PreflightFixture {
                 .creationTime(Optional.of(cluster.now()))
                 .network(
                     new ObservedPod.Network(node, none, none, 3000, Optional.empty(), false, none))
-                .containers(new ObservedPod.Containers(server, Optional.of(problem), none, none))
+                .containers(
+                    new ObservedPod.Containers(
+                        server, Optional.of(problem), none, none, /* reportedMissingData= */ false))
                 .build());
     return this;
   }

@@ -89,7 +89,11 @@ class PendingPodsStatusTest {
                     Optional.of("a"), none, none, 3000, Optional.empty(), false, none))
             .containers(
                 new ObservedPod.Containers(
-                    ServerContainerState.ABSENT, Optional.empty(), none, none))
+                    ServerContainerState.ABSENT,
+                    Optional.empty(),
+                    none,
+                    none,
+                    /* reportedMissingData= */ false))
             .build();
     String message = "failed to setup network for sandbox \"" + "ab".repeat(32) + "\": no IP left";
     ObservedCluster observed =

@@ -6,6 +6,7 @@ import io.acko.domain.observation.Ipv4;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.ObservedVolumeInit;
+import io.acko.domain.observation.PodProblem;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
@@ -114,7 +115,21 @@ public final class PodMapper {
         ContainerStateMapper.of(pod),
         PodProblemMapper.of(pod),
         containerRunId(pod),
-        annotation(pod.getMetadata(), ObjectNames.DYNAMIC_CONFIG_RUN_ID));
+        annotation(pod.getMetadata(), ObjectNames.DYNAMIC_CONFIG_RUN_ID),
+        reportedMissingData(pod));
+  }
+
+  private static boolean reportedMissingData(Pod pod) {
+    return Stream.ofNullable(pod.getStatus())
+        .flatMap(status -> status.getContainerStatuses().stream())
+        .filter(container -> ObjectNames.SERVER_CONTAINER.equals(container.getName()))
+        .flatMap(container -> Stream.of(container.getState(), container.getLastState()))
+        .filter(Objects::nonNull)
+        .flatMap(state -> Stream.ofNullable(state.getTerminated()))
+        .findFirst()
+        .map(ContainerStateTerminated::getMessage)
+        .filter(message -> message.startsWith(PodProblem.DATA_MISSING))
+        .isPresent();
   }
 
   private static ObservedPod.Readiness readiness(Pod pod) {

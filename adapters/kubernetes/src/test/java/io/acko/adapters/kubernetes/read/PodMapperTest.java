@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedVolumeInit;
+import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ResourceVersion;
@@ -89,13 +90,35 @@ class PodMapperTest {
                     ServerContainerState.READY,
                     Optional.empty(),
                     Optional.empty(),
-                    Optional.empty()),
+                    Optional.empty(),
+                    /* reportedMissingData= */ false),
                 new ObservedPod.Readiness(true, Optional.empty(), false, true, false, false),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Map.of("acko.io/rack", "2", "controller-revision-hash", "db-2-abc")));
+  }
+
+  @Test
+  void reportOfMissingDataIsNoCrashAndLastsUntilTheNextTermination() {
+    String status =
+        """
+        status:
+          phase: Running
+          containerStatuses:
+          - name: aerospike-server
+            state: %s
+            lastState: {terminated: {exitCode: 0, message: "%s /data/test.dat"}}
+        """;
+
+    ObservedPod waiting = read(status.formatted("{running: {}}", PodProblem.DATA_MISSING));
+    ObservedPod killed =
+        read(status.formatted("{terminated: {exitCode: 137}}", PodProblem.DATA_MISSING));
+
+    assertThat(waiting.containers().reportedMissingData()).isTrue();
+    assertThat(waiting.problem()).isEmpty();
+    assertThat(killed.containers().reportedMissingData()).isFalse();
   }
 
   @Test

@@ -27,6 +27,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedRefill;
+import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
@@ -48,6 +49,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private static final Duration SLOWEST_STOP = Duration.ofMillis(300);
 
   private static final Duration INIT_CONTAINER_TIMEOUT = Duration.ofSeconds(4);
+  private static final Duration MEMBER_POLL_INTERVAL = Duration.ofSeconds(2);
 
   private final SimulationEngine engine;
   private final ObjectStore store;
@@ -57,6 +59,12 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   /** The servers by pod UID. */
   private final TreeMap<String, Running> running = new TreeMap<>();
+
+  /**
+   * The pods whose start script waits for the members, by UID. The value is the IP that identifies
+   * the run of the container, or empty if the script was killed.
+   */
+  private final TreeMap<String, String> waiting = new TreeMap<>();
 
   private final List<AgentPod> agentPods = new ArrayList<>();
   private final InProcessAerospikeNodes nodes = new InProcessAerospikeNodes(this::reach);
@@ -116,8 +124,12 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         .orElse(Duration.ZERO);
   }
 
-  /** Returns how the server would exit if it cannot start in this pod. */
+  /** Returns how the server container would exit if the server cannot start in this pod. */
   public Optional<ContainerExit> startupFailure(StoredObject pod) {
+    return missingDataReport(pod).or(() -> serverFailure(pod));
+  }
+
+  private Optional<ContainerExit> serverFailure(StoredObject pod) {
     ServerConf.ParseResult parsed = parseConf(pod);
     Optional<StartupError> rejection =
         parsed
@@ -146,37 +158,53 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   }
 
   /**
-   * Returns whether a pod may start its server. The ConfigMap can list the members, which are the
-   * pods that hold records. If it does, a pod that is not listed or has lost its data files must
-   * first reach enough of those members.
+   * Returns whether the init container lets a pod start. The ConfigMap can list the members, which
+   * are the pods that hold records. A pod that is not listed must first reach enough of them.
    */
   public boolean reachesCluster(StoredObject pod) {
     JsonObject configMap = PodFiles.of(store, pod);
-    List<String> members = StartupFiles.members(configMap);
-    boolean isListed = members.contains(pod.key().name());
-    if (configMap.text(StartupFiles.MEMBERS).isEmpty()
-        || (isListed && !hasLostFiles(pod, configMap))) {
+    return isMember(pod, configMap) || reachesMembers(pod, configMap);
+  }
+
+  private static boolean isMember(StoredObject pod, JsonObject configMap) {
+    return StartupFiles.members(configMap).contains(pod.key().name());
+  }
+
+  private boolean reachesMembers(StoredObject pod, JsonObject configMap) {
+    if (configMap.text(StartupFiles.MEMBERS).isEmpty()) {
       return true;
     }
+    List<String> members = StartupFiles.members(configMap);
     long reached =
         members.stream()
             .flatMap(member -> server(pod.key().sibling(Kinds.POD, member)).stream())
             .filter(server -> server.isOpen() && !server.isCutOff() && mesh.resolvesNames())
             .count();
     int required = StartupFiles.number(configMap, StartupFiles.REQUIRED_MEMBERS).orElse(1);
-    return reached >= (isListed ? Math.min(required, members.size() - 1) : required);
+    return reached
+        >= (isMember(pod, configMap) ? Math.min(required, members.size() - 1) : required);
   }
 
-  /**
-   * Returns whether the pod has no data files although the ConfigMap states that the members have
-   * data. A real pod checks this a little later, in the start script of its server container.
-   */
-  private boolean hasLostFiles(StoredObject pod, JsonObject configMap) {
-    return configMap.has(StartupFiles.MEMBERS_HAVE_DATA, "true")
-        && parseConf(pod)
-            .accepted()
-            .filter(conf -> mesh.lacksDataFiles(conf, new ServerPodSpec(store, pod).mounts()))
-            .isPresent();
+  /** Returns a file or device that the start script requires and does not find. */
+  private Optional<String> missingPath(StoredObject pod) {
+    ServerPodSpec spec = new ServerPodSpec(store, pod);
+    return PodFiles.inConfigMap(store, pod).text(StartupFiles.MEMBERS_HAVE_DATA).stream()
+        .flatMap(String::lines)
+        .filter(path -> path.startsWith("/") && spec.hasMigrationAgent())
+        .filter(path -> !mesh.hasHeader(spec.mounts().volume(path), path))
+        .filter(path -> spec.conf().orElse("").contains(" " + path + "\n"))
+        .findFirst();
+  }
+
+  /** Returns how the start script ends to report that a member has lost its data. */
+  private Optional<ContainerExit> missingDataReport(StoredObject pod) {
+    boolean wasRefilled =
+        pod.pod().lastTermination().isEmpty()
+            && pod.pod().refillReport().equals(Optional.of(ObservedRefill.EMPTIED));
+    return missingPath(pod)
+        .filter(_ -> !pod.pod().reportedMissingData() && !wasRefilled)
+        .filter(_ -> isMember(pod, PodFiles.inConfigMap(store, pod)))
+        .map(path -> new ContainerExit(0, PodProblem.DATA_MISSING + " " + path));
   }
 
   private ServerConf.ParseResult parseConf(StoredObject pod) {
@@ -268,9 +296,28 @@ public final class SimulatedAerospike implements StoreChange.Listener {
       if (!change.before().terminating()) {
         terminate(pod);
       }
-    } else if (!running.containsKey(pod.uid().text())) {
-      start(pod);
+    } else if (!running.containsKey(pod.uid().text()) && !waiting.containsKey(pod.uid().text())) {
+      runStartScript(pod);
     }
+  }
+
+  /** Starts the server. If the pod lacks its data, it first waits for enough members. */
+  private void runStartScript(StoredObject pod) {
+    String uid = pod.uid().text();
+    if (missingPath(pod).isEmpty() || reachesMembers(pod, PodFiles.inConfigMap(store, pod))) {
+      waiting.remove(uid);
+      start(pod);
+      return;
+    }
+    String run = pod.pod().address();
+    waiting.put(uid, run);
+    engine.after(
+        MEMBER_POLL_INTERVAL,
+        () ->
+            store
+                .get(pod.key())
+                .filter(now -> run.equals(waiting.get(uid)) && !now.terminating())
+                .ifPresent(this::runStartScript));
   }
 
   /** Returns the PVCs that the pod's init container has just cleared. */
@@ -341,6 +388,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   /** Kills a pod's server without updating the pod. */
   public void kill(ObjectKey pod) {
+    store.get(pod).ifPresent(found -> waiting.replace(found.uid().text(), ""));
     store
         .get(pod)
         .map(found -> running.get(found.uid().text()))
@@ -357,6 +405,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   /** Stops a pod's server. The server flushes its write buffers only if the pod is terminating. */
   private void stop(StoredObject pod) {
+    waiting.remove(pod.uid().text());
     Running ended = running.remove(pod.uid().text());
     if (ended != null) {
       mesh.stop(ended.server(), pod.terminating(), now());

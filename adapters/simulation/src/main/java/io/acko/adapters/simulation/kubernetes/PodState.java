@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ConfigHash;
+import io.acko.domain.observation.PodProblem;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -163,6 +164,13 @@ public record PodState(
   /** Returns the configuration hash that the init container reported, or an empty string. */
   public String configFilesHash() {
     return ConfigHash.in(configFiles);
+  }
+
+  /** Returns whether the server container last ended to report a missing data file. */
+  public boolean reportedMissingData() {
+    return lastTermination
+        .filter(end -> end.message().startsWith(PodProblem.DATA_MISSING))
+        .isPresent();
   }
 
   PodState withRefillReport(String report) {

@@ -67,7 +67,8 @@ final class StoredPodMapper {
                 .or(() -> problem(pod)),
             // The simulator gives each run a new IP, so the IP identifies the run.
             nonEmpty(state.address()),
-            pod.annotation(ObjectNames.DYNAMIC_CONFIG_RUN_ID)),
+            pod.annotation(ObjectNames.DYNAMIC_CONFIG_RUN_ID),
+            state.reportedMissingData()),
         new ObservedPod.Readiness(
             state.ready(),
             state.notReadySince(),

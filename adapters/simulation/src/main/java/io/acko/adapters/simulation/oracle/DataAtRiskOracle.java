@@ -4,6 +4,8 @@ import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
 import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -30,7 +32,7 @@ import java.util.TreeSet;
  * in the second state. The status may report the reason only if enough servers lost their storage,
  * for example two servers with two replicas.
  */
-public final class DataAtRiskOracle implements Oracle {
+public final class DataAtRiskOracle implements Oracle, MeshListener {
   private final ObjectStore store;
   private final SimulatedAerospike aerospike;
   private final SimulatedClient client;
@@ -51,6 +53,9 @@ public final class DataAtRiskOracle implements Oracle {
 
   /** The UIDs of the pods whose replacement emptied their storage for a refill. */
   private final Set<String> refilled = new TreeSet<>();
+
+  /** The volumes whose records were erased since the last stable state. */
+  private final Set<String> erased = new TreeSet<>();
 
   /** A pod with its server process and its PVCs. */
   private record Member(StoredObject pod, Optional<Server> server, List<StoredObject> pvcs) {}
@@ -85,6 +90,13 @@ public final class DataAtRiskOracle implements Oracle {
                             .flatMap(name -> store.get(pod.key().sibling(Kinds.PVC, name)).stream())
                             .toList()))
             .toList();
+  }
+
+  @Override
+  public void erased(String volume, List<NodeNamespace> data) {
+    if (data.stream().anyMatch(one -> one.namespace().equals(client.namespace()))) {
+      erased.add(volume);
+    }
   }
 
   @Override
@@ -152,6 +164,7 @@ public final class DataAtRiskOracle implements Oracle {
       // The operator's observation is outdated. Compare the servers at its next observation.
       return;
     }
+    erased.clear();
     List<String> held =
         client.audit(key -> read(servers, key)).stream()
             .filter(AuditResult.Kept.class::isInstance)
@@ -207,7 +220,8 @@ public final class DataAtRiskOracle implements Oracle {
     return !survivesRestart(member)
         ? hasStopped(member)
         : refilled.contains(member.pod().uid().text())
-            || member.pvcs().stream().anyMatch(pvc -> !exists(pvc))
+            || member.pvcs().stream()
+                .anyMatch(pvc -> !exists(pvc) || erased.contains(pvc.uid().text()))
             || successorLacksFiles(member);
   }
 

@@ -26,8 +26,9 @@ record DataFiles(Server server, String namespace) {
 
   /** Returns the PVC among these that holds a path. */
   Optional<StoredObject> pvcOf(String path, Collection<StoredObject> pvcs) {
-    // A second word names the shadow file or device.
-    String volume = server.startParameters().mounts().volume(path.split(" ", 2)[0]);
+    // A second word names the shadow file or device, which a new server reads instead.
+    String volume =
+        server.startParameters().mounts().volume(path.substring(path.lastIndexOf(' ') + 1));
     return pvcs.stream()
         .filter(pvc -> (volume + "/").startsWith(pvc.uid().text() + "/"))
         .findFirst();

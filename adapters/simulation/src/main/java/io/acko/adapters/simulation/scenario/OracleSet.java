@@ -282,6 +282,7 @@ public final class OracleSet {
     store.listen(replicas);
     DataAtRiskOracle dataAtRisk = new DataAtRiskOracle(store, env.aerospike(), client, violations);
     store.listen(dataAtRisk);
+    env.aerospike().mesh().listen(dataAtRisk);
     env.operator().addListener(dataAtRisk);
     all.add(dataAtRisk);
     store.listen(new EvictionOracle(replicas, violations));

@@ -245,6 +245,40 @@ class IncompleteClusterTest {
     assertThat(problem("RecordsMayBeLost")).isPresent();
   }
 
+  @ParameterizedTest(name = "{0} of 3")
+  @ValueSource(ints = {2, 3})
+  void podsWithEmptiedDisksWaitUntilTheUserGivesUpTheirPvcs(int count) {
+    start(3);
+    List<String> emptied = List.of(FIRST, SECOND, THIRD).subList(0, count);
+    stop(emptied.toArray(String[]::new));
+    emptied.forEach(this::emptyDisk);
+    assertRefusesService();
+    assertThat(problem(INCOMPLETE).orElseThrow().message()).contains("data file");
+    assertThat(problem("RecordsMayBeLost")).isPresent();
+
+    emptied.forEach(this::replaceWithPvc);
+    cluster.awaitReady();
+
+    assertThat(serving()).isEqualTo(3);
+    assertThat(problem("RecordsMayBeLost")).isPresent();
+  }
+
+  @Test
+  void podWithAnEmptiedDiskDoesNotMakeUpTheMinimumWhileItIsFilled() {
+    start(3);
+    // The other servers have no room for a second copy, so some records have only one.
+    cluster.fill(0.55).advance(A_WHILE);
+    drain(THIRD);
+    cluster.await(() -> servers().size() == 2);
+    emptyDisk(THIRD);
+    cluster.await(() -> serving() == 3).advance(Duration.ofSeconds(10));
+    assertThat(servers()).anyMatch(Server::hasMigrationsLeft);
+
+    crash(FIRST, Duration.ofSeconds(30));
+    cluster.advance(A_WHILE);
+    assertRecoversUnharmed();
+  }
+
   @Test
   void oracleFindsAMinimumThatIsTooLow() {
     cluster.expectViolations("PartialUpdateOracle");
@@ -314,6 +348,14 @@ class IncompleteClusterTest {
   private void replaceWithPvc(String pod) {
     pod(pod).pvcNames().forEach(pvc -> env.user().delete(Kinds.PVC, pvc));
     cluster.deletePod(pod);
+    delayed.remove(pod);
+  }
+
+  /** Erases the volumes of a stopped pod, keeps its PVCs, and lets the pod start. */
+  private void emptyDisk(String pod) {
+    env.kubernetes().store().list(Kinds.PVC).stream()
+        .filter(pvc -> pvc.key().name().endsWith("-" + pod))
+        .forEach(pvc -> env.aerospike().mesh().wipe(pvc.uid().text()));
     delayed.remove(pod);
   }
 

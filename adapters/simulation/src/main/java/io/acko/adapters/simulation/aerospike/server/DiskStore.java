@@ -32,7 +32,10 @@ final class DiskStore {
   private final TreeMap<VolumePath, SystemMetadata> metadata =
       new TreeMap<>(Comparator.comparing(VolumePath::toString));
 
-  /** A namespace's files and devices. Losing one of them loses all its data. */
+  /**
+   * A namespace's files and devices. Losing one of them loses all its data. If there is a shadow,
+   * only the shadow counts, because a cold start reads it.
+   */
   private record NamespaceStorage(String namespace, List<VolumePath> paths) {
     static NamespaceStorage of(Server server, ConfBlock namespace) {
       return of(server.startParameters().mounts(), namespace);
@@ -44,7 +47,7 @@ final class DiskStore {
           namespace.name(),
           Stream.of("file", "device")
               .flatMap(kind -> engine.values(kind).stream())
-              .map(value -> value.split(" ")[0])
+              .map(value -> value.substring(value.lastIndexOf(' ') + 1))
               .map(path -> new VolumePath(mounts.volume(path), path))
               .toList());
     }
@@ -118,13 +121,8 @@ final class DiskStore {
         .findFirst();
   }
 
-  boolean lacksDataFiles(ServerConf conf, VolumeMounts mounts) {
-    List<VolumePath> files =
-        conf.namespaces().stream()
-            .filter(namespace -> !namespace.block("storage-engine").values("file").isEmpty())
-            .flatMap(namespace -> NamespaceStorage.of(mounts, namespace).paths().stream())
-            .toList();
-    return !files.isEmpty() && files.stream().noneMatch(created::contains);
+  boolean hasHeader(String volume, String path) {
+    return created.contains(new VolumePath(volume, path));
   }
 
   List<NodeNamespace> all() {

@@ -110,9 +110,9 @@ public final class Mesh {
     return diskStore.damagedPath(conf, mounts);
   }
 
-  /** Returns whether the configuration names data files, and none of them exists yet. */
-  public boolean lacksDataFiles(ServerConf conf, VolumeMounts mounts) {
-    return diskStore.lacksDataFiles(conf, mounts);
+  /** Returns whether a server has initialized this data file or device since it was last erased. */
+  public boolean hasHeader(String volume, String path) {
+    return diskStore.hasHeader(volume, path);
   }
 
   /** Erases a volume. */

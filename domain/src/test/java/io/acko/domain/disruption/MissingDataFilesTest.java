@@ -1,0 +1,118 @@
+package io.acko.domain.disruption;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.facts.MinClusterSize;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.storage.ReplicatedStorage;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MissingDataFilesTest {
+  private static final String MIGRATIONS = "statistics/migrate_partitions_remaining";
+  private static final String DATA = "/opt/aerospike/data/";
+
+  private final TestCluster cluster = TestCluster.stable(Clusters.persistent(3)).withPvcs();
+
+  @Test
+  void podsThatWaitAreNamedAndTheirRecordsAreNotGivenUp() {
+    assertThat(minimum()).isEqualTo(2);
+    cluster.podNames().forEach(this::waitWithoutData);
+
+    assertThat(minimum()).isEqualTo(2);
+    assertThat(outage().message()).contains("data file", "demo-0-0, demo-0-1, demo-0-2");
+    assertThat(outage().action()).contains("delete the PVCs", "gives up every record");
+    assertThat(cluster.status().problem(Reason.RECORDS_MAY_BE_LOST)).isPresent();
+  }
+
+  @Test
+  void noPvcIsGivenUpIfAStoppedPodEndsTheOutage() {
+    cluster.reconcile();
+    cluster.without("demo-0-1").reporting("statistics/cluster_is_member", "false");
+    waitWithoutData("demo-0-2");
+    cluster.reconcile();
+
+    assertThat(outage().message()).contains("data file");
+    assertThat(outage().action()).startsWith("bring back demo-0-1").doesNotContain("delete");
+    assertThat(cluster.status().problem(Reason.RECORDS_MAY_BE_LOST)).isEmpty();
+  }
+
+  @Test
+  void podThatStartedWithoutDataRaisesTheMinimumUntilItIsFilled() {
+    cluster.reconcile();
+    cluster.pod("demo-0-2").reportMissingData();
+    cluster.joined("A1").reporting(MIGRATIONS, "7");
+    assertThat(minimum()).isEqualTo(3);
+
+    cluster.pod("demo-0-2").restartContainer();
+    assertThat(minimum()).as("the next run finds incomplete files").isEqualTo(3);
+
+    cluster.reporting(MIGRATIONS, "0");
+    assertThat(minimum()).isEqualTo(2);
+    assertThat(cluster.operatorState().possibleDataLoss()).isEmpty();
+  }
+
+  @Test
+  void reportEndsWhenThePodIsFilled() {
+    cluster.reconcile();
+    cluster.pod("demo-0-2").reportMissingData();
+    cluster.joined("A1").reconcile();
+
+    cluster.joined("A2").reporting(MIGRATIONS, "7");
+
+    assertThat(minimum()).isEqualTo(2);
+  }
+
+  @Test
+  void configMapListsThePaths() {
+    cluster.reconcile();
+
+    assertThat(cluster.observed().configMapEntry(0, StartupFiles.MEMBERS_HAVE_DATA))
+        .contains(DATA + "test.dat\n");
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          an added file is not required yet  | test | [DATA/test.dat, DATA/b.dat] | test.dat
+          a renamed file is required         | test | [DATA/b.dat]                | b.dat test.dat
+          a new namespace is not required    | new  | [DATA/b.dat]                |
+          a namespace that leaves its PVC    | test | [/tmp/test.dat]             |
+          """)
+  void pathsDuringAChange(String change, String namespace, String files, String expected) {
+    String patch =
+        "{aerospikeConfig: {namespaces: [{name: %s, replication-factor: 2, storage-engine: {type: device, filesize: 4294967296, file: %s}}]}}"
+            .formatted(namespace, files.replace("DATA/", DATA));
+    ClusterSpec desired = ClusterSpec.read(cluster.spec().document().overlaidBy(Doc.of(patch)));
+
+    assertThat(
+            ReplicatedStorage.requiredPaths(cluster.spec(), desired, 0, cluster.observed().names()))
+        .as(change)
+        .map(path -> path.replace(DATA, ""))
+        .isEqualTo(expected == null ? List.of() : List.of(expected.split(" ", -1)));
+  }
+
+  private void waitWithoutData(String pod) {
+    cluster.pod(pod).reportMissingData().server(ServerContainerState.RUNNING).unreachable();
+  }
+
+  private Problem outage() {
+    return cluster.status().problem(Reason.CLUSTER_INCOMPLETE).orElseThrow();
+  }
+
+  private int minimum() {
+    cluster.reconcile();
+    return MinClusterSize.of(cluster.safety()).size();
+  }
+}
