@@ -1,0 +1,25 @@
+package io.acko.adapters.simulation.scenario.sequence;
+
+/** A requirement that a sequence has broken, and the details. */
+record Failure(Requirement requirement, String details) {
+  /** What every sequence must meet. */
+  enum Requirement {
+    /**
+     * No stored record is destroyed, unless the user accepted that, or the guide lists the case.
+     */
+    RECORDS_SURVIVE,
+    /** If records are destroyed in a case that the guide lists, the status reports it. */
+    LOSS_IS_REPORTED,
+    /** The operator restores service if it can know that the connected pods have every record. */
+    NO_NEEDLESS_OUTAGE,
+    /** When all pods can run again, service returns by itself or by following the status. */
+    SERVICE_RETURNS,
+    /** The events can happen as named, and the simulation throws no exception. */
+    SEQUENCE_RUNS
+  }
+
+  @Override
+  public String toString() {
+    return requirement + ": " + details;
+  }
+}

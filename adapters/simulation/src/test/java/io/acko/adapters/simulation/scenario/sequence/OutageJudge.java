@@ -1,0 +1,117 @@
+package io.acko.adapters.simulation.scenario.sequence;
+
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.server.MeshListener;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.scenario.sequence.Failure.Requirement;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Checks that a running operator restores service if it can know that the connected pods have every
+ * record. The pods must really have the records, and that must follow from the last stable cluster
+ * that the operator had time to see:
+ *
+ * <ul>
+ *   <li>Fewer members of that cluster are absent or erased than each record had replicas.
+ *   <li>The same holds for the members together with the pods that have joined since, because the
+ *       members may have given partitions away to them.
+ *   <li>If the operator has been stopped since, none of these pods is absent or erased.
+ * </ul>
+ */
+final class OutageJudge implements MeshListener {
+  /** Covers the start of a pod, and the minute in which the kubelet updates a ConfigMap. */
+  private static final int LONGEST_OUTAGE_SECONDS = 120;
+
+  /** The time that the operator gets to see a stable cluster. */
+  private static final int OBSERVATION_SECONDS = 30;
+
+  private final ClusterUnderTest cluster;
+  private final StoredAccounts accounts;
+  private final int replicas;
+  private final Consumer<Failure> failures;
+
+  /** The members of the last stable cluster that the operator had time to see. */
+  private List<Integer> holders = List.of();
+
+  /** The holders, and the pods that have been in a cluster since. */
+  private final Set<Integer> members = new TreeSet<>();
+
+  /** The pods whose volume has been erased since. */
+  private final Set<Integer> erased = new TreeSet<>();
+
+  private boolean operatorWasStopped;
+  private int stableSeconds;
+  private int outageSeconds;
+
+  OutageJudge(
+      ClusterUnderTest cluster, StoredAccounts accounts, int replicas, Consumer<Failure> failures) {
+    this.cluster = cluster;
+    this.accounts = accounts;
+    this.replicas = replicas;
+    this.failures = failures;
+    cluster.mesh().listen(this);
+  }
+
+  @Override
+  public void erased(String volume, List<NodeNamespace> data) {
+    data.forEach(one -> erased.add(ClusterUnderTest.podOf((Server) one.node())));
+  }
+
+  /** Must be called once a second. */
+  void check() {
+    List<List<Server>> serving = cluster.servingClusters();
+    serving.forEach(servers -> members.addAll(ClusterUnderTest.podsOf(servers)));
+    operatorWasStopped |= !cluster.operatorRuns();
+
+    boolean isStable =
+        cluster.operatorRuns() && serving.size() == 1 && cluster.remainingMigrations() == 0;
+    stableSeconds = isStable ? stableSeconds + 1 : 0;
+    if (stableSeconds == OBSERVATION_SECONDS) {
+      holders = ClusterUnderTest.podsOf(serving.getFirst());
+      members.retainAll(holders);
+      erased.removeAll(holders);
+      operatorWasStopped = false;
+    }
+
+    outageSeconds = serving.isEmpty() && couldServe() ? outageSeconds + 1 : 0;
+    if (outageSeconds == LONGEST_OUTAGE_SECONDS) {
+      failures.accept(
+          new Failure(
+              Requirement.NO_NEEDLESS_OUTAGE,
+              "no cluster serves, although the pods " + present() + " have every record"));
+    }
+  }
+
+  private boolean couldServe() {
+    List<Integer> present = present();
+    long absentHolders = holders.stream().filter(pod -> !present.contains(pod)).count();
+    int absentMembers = members.size() - present.size();
+    return cluster.operatorRuns()
+        && absentHolders < Math.min(replicas, holders.size())
+        && absentMembers < (operatorWasStopped ? 1 : replicas)
+        && accounts.areAllIn(cluster.data(present));
+  }
+
+  private List<Integer> present() {
+    return members.stream().filter(pod -> cluster.canJoin(pod) && !erased.contains(pod)).toList();
+  }
+
+  boolean awaitsService() {
+    return outageSeconds > 0;
+  }
+
+  /** Returns whether the operator has had time to see the present cluster in a stable state. */
+  boolean isObserved() {
+    return stableSeconds >= OBSERVATION_SECONDS;
+  }
+
+  /** Describes what has happened to a pod since the last stable cluster. */
+  String state(int pod) {
+    return (holders.contains(pod) ? "holder" : members.contains(pod) ? "joined" : "outside")
+        + (erased.contains(pod) && members.contains(pod) ? " erased" : "")
+        + (operatorWasStopped ? " unobserved" : "");
+  }
+}

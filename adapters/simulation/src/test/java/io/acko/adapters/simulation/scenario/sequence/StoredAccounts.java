@@ -1,0 +1,102 @@
+package io.acko.adapters.simulation.scenario.sequence;
+
+import static io.acko.adapters.simulation.oracle.PartialUpdateOracle.BALANCE;
+import static io.acko.adapters.simulation.oracle.PartialUpdateOracle.OWNER;
+
+import io.acko.adapters.simulation.aerospike.data.Bins;
+import io.acko.adapters.simulation.aerospike.data.DataPath;
+import io.acko.adapters.simulation.aerospike.data.Digest160;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.server.Mesh;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * The acknowledged records of a sequence, and the client that does the most harm to them.
+ *
+ * <p>Each record is an account with an owner and a balance. Whenever the members of a cluster
+ * change, the client opens a new account in every partition, so every absent pod misses writes. It
+ * also increments the balance of each account that this cluster lacks. That creates a record
+ * without an owner, which later replaces the real one. The client leaves the other accounts alone,
+ * because an update would copy them to the running servers, and so hide a later danger.
+ */
+final class StoredAccounts {
+  static final String NAMESPACE = "test";
+
+  private static final Bins NEW_ACCOUNT = Bins.NONE.with(OWNER, 1).with(BALANCE, 1_000);
+
+  private final Mesh mesh;
+
+  /** The accounts that were acknowledged, and are not known to be destroyed. */
+  private final List<String> intact = new ArrayList<>();
+
+  private int nextNumber;
+
+  StoredAccounts(Mesh mesh) {
+    this.mesh = mesh;
+  }
+
+  /** Opens an account in each partition, and returns whether all of them were acknowledged. */
+  boolean open(Server server) {
+    int partitions = server.nodeNamespace(NAMESPACE).orElseThrow().partitions();
+    int before = intact.size();
+    BitSet written = new BitSet();
+    while (written.cardinality() < partitions) {
+      String key = "account-" + nextNumber++;
+      int partition = Digest160.partition("", key) % partitions;
+      if (!written.get(partition)
+          && path(server).write(key, NEW_ACCOUNT.text(), now()) instanceof DataPath.Write.Acked) {
+        intact.add(key);
+      }
+      written.set(partition);
+    }
+    return intact.size() == before + partitions;
+  }
+
+  /** Updates the accounts that no member of a cluster has, and returns how many it destroyed. */
+  int overwriteMissing(List<Server> members) {
+    DataPath path = path(members.getFirst());
+    List<NodeNamespace> data = members.stream().flatMap(one -> one.namespaces().stream()).toList();
+    return remove(
+        key -> {
+          if (isIn(data, key)) {
+            return false;
+          }
+          Bins after = path.update(key, bins -> bins.increment(BALANCE), now()).after();
+          return after.has(BALANCE) && !after.has(OWNER);
+        });
+  }
+
+  /** Stops checking the accounts that no server and no volume has, and returns their number. */
+  int removeLost() {
+    List<NodeNamespace> all = mesh.data();
+    return remove(key -> !isIn(all, key));
+  }
+
+  boolean areAllIn(List<NodeNamespace> data) {
+    return intact.stream().allMatch(key -> isIn(data, key));
+  }
+
+  private static boolean isIn(List<NodeNamespace> data, String key) {
+    return data.stream()
+        .flatMap(one -> one.record(key).stream())
+        .anyMatch(record -> record.value().contains(OWNER));
+  }
+
+  private int remove(Predicate<String> destroyed) {
+    int before = intact.size();
+    intact.removeIf(destroyed);
+    return before - intact.size();
+  }
+
+  private DataPath path(Server server) {
+    return mesh.through(server, NAMESPACE, now()).orElseThrow();
+  }
+
+  private long now() {
+    return mesh.time().now();
+  }
+}
