@@ -84,6 +84,9 @@ final class RecordsJudge implements MeshListener {
 
   /** Ends the listed cases, because the operator has seen all pods in one stable cluster. */
   void operatorHasCaughtUp() {
+    if (recentErasure.isPresent()) {
+      judgeDroppedRecords();
+    }
     recentErasure = Optional.empty();
     bothSidesMayServe = false;
     joinedWithoutOperator = false;
