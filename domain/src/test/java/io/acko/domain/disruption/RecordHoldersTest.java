@@ -72,21 +72,27 @@ class RecordHoldersTest {
   }
 
   @Test
-  void restartedPodCountsAsDepartingUntilTheClusterHasRecovered() {
+  void missingPodMayHaveTheUnflushedWritesOfAPodThatCrashedWithIt() {
     TestCluster cluster = stable(4, 2).without("demo-0-3");
     cluster.pod("demo-0-2").restartContainer();
     migrating(cluster, "A1");
-    assertThat(departing(cluster)).containsExactly("demo-0-2", "demo-0-3");
-    cluster.addPod("demo-0-3", 0, "A2");
 
-    cluster.withSpec(spec(5, 2));
-    recovered(cluster, "A2");
-    assertThat(departing(cluster)).isEmpty();
+    recovered(cluster, "A1");
 
-    cluster.pod("demo-0-3").unreachable();
+    assertThat(departing(cluster)).isEqualTo(pods("2 3"));
+    assertThat(couldHoldAllCopies(cluster, "0 3")).as("for the status").isFalse();
+  }
+
+  @Test
+  void podThatRestartsAfterARecoveryDepartsAlone() {
+    TestCluster cluster = stable(4, 2).without("demo-0-3");
+    recovered(cluster, "A1");
+
     cluster.pod("demo-0-2").restartContainer();
-    cluster.pod("demo-0-1").restartContainer();
-    assertThat(departing(cluster)).containsExactly("demo-0-1", "demo-0-2", "demo-0-3");
+    assertThat(departing(cluster)).isEqualTo(pods("2"));
+    migrating(cluster, "A2");
+
+    assertThat(departing(cluster)).isEqualTo(pods("2"));
   }
 
   @Test

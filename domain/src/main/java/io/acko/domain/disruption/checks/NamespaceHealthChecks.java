@@ -227,14 +227,17 @@ final class NamespaceHealthChecks {
       if (risk.isEmpty()) {
         continue;
       }
-      losses.put(name, stays ? RecordHolders.atRisk(context, name) : Loss.RECORDS);
-      if (!context.dataLossOverride().covers(name, losses.get(name))) {
+      Loss loss = stays ? RecordHolders.atRisk(context, name) : Loss.RECORDS;
+      if (!context.dataLossOverride().covers(name, loss)) {
+        losses.put(name, loss);
         risks.put(name, "namespace " + name + risk.get());
       }
     }
     return risks.isEmpty() || awaitsOtherNodes(context)
         ? List.copyOf(risks.values())
-        : context.dataLossOverride().failures(risks, losses::get);
+        : context
+            .dataLossOverride()
+            .failures(risks, name -> losses.getOrDefault(name, Loss.RECORDS));
   }
 
   /**
@@ -255,7 +258,7 @@ final class NamespaceHealthChecks {
     Optional<Integer> replicas = NamespaceFacts.values(context, name, factor).min(Integer::compare);
     // The history lacks a namespace that only some pods have so far.
     boolean keepsCopy =
-        RecordHolders.of(context, name)
+        RecordHolders.beforeDisruption(context, name)
             .map(holders -> !holders.couldHoldAllCopies(down, name))
             .orElseGet(() -> replicas.filter(count -> down.size() < count).isPresent());
     boolean hasOneReplica = replicas.equals(Optional.of(1));

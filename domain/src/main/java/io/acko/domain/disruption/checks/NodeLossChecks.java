@@ -65,7 +65,7 @@ public final class NodeLossChecks {
    */
   static Optional<String> tooManyLost(SafetyContext context, String namespace) {
     List<String> lost = RecordHolders.departing(context, namespace);
-    Optional<RecordHolders> holders = RecordHolders.of(context, namespace);
+    Optional<RecordHolders> holders = RecordHolders.beforeDisruption(context, namespace);
     if (holders.filter(known -> !known.couldHoldAllCopies(lost, namespace)).isPresent()) {
       return Optional.empty();
     }

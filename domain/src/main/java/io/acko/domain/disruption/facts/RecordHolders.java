@@ -24,7 +24,6 @@ import io.acko.domain.state.storage.ReplicatedStorage;
 import io.acko.domain.state.storage.SupersededStorage;
 import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.status.DisruptionState;
-import io.acko.domain.status.LostNode;
 import io.acko.domain.status.Refill;
 import io.acko.domain.status.StableClusterSnapshot;
 import java.util.Collection;
@@ -68,18 +67,44 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
    * these pods remain its holders.
    */
   public static Optional<RecordHolders> of(SafetyContext context, String namespace) {
-    DisruptionState history = context.operatorState().disruption();
-    return history
-        .lastStable()
-        .filter(_ -> history.holders().isPresent())
-        .filter(stable -> !new RecordHolders(context, stable).recovers(namespace))
-        .map(stable -> new RecordHolders(context, stable.withMembersOf(history.holders().get())))
+    return withoutRecovery(context)
+        .filter(all -> !all.recovers(namespace))
         .or(() -> latest(context))
         .filter(holders -> holders.snapshot.storage().replicas().containsKey(namespace));
   }
 
+  /**
+   * Like {@link #of}, for a check that may discard the storage of a pod. If a pod has left and
+   * returned before the cluster recovered, it may have crashed together with a pod that is still
+   * missing. Its unflushed writes are then only on that pod, so the recovery does not count.
+   */
+  public static Optional<RecordHolders> beforeDisruption(SafetyContext context, String namespace) {
+    return of(context, namespace)
+        .map(known -> withoutRecovery(context).filter(_ -> known.hasReturnedPod()).orElse(known));
+  }
+
+  private boolean hasReturnedPod() {
+    Map<String, String> containers = snapshot.storage().containers();
+    return context.operatorState().disruption().lastStable().stream()
+        .flatMap(stable -> stable.storage().containers().entrySet().stream())
+        .filter(before -> containers.containsKey(before.getKey()))
+        .anyMatch(before -> !before.getValue().equals(containers.get(before.getKey())));
+  }
+
+  /** Returns the last stable cluster and all later holders; empty if there are no later ones. */
+  private static Optional<RecordHolders> withoutRecovery(SafetyContext context) {
+    DisruptionState history = context.operatorState().disruption();
+    return history
+        .lastStable()
+        .flatMap(stable -> history.holders().map(stable::withMembersOf))
+        .map(all -> new RecordHolders(context, all));
+  }
+
   private boolean recovers(String namespace) {
-    return pods().size() == 1 || replicas(namespace) >= protectedReplicas().orElse(2);
+    boolean ranAlone =
+        context.operatorState().disruption().lastStable().stream()
+            .anyMatch(stable -> stable.pods().size() == 1);
+    return ranAlone || replicas(namespace) >= protectedReplicas().orElse(2);
   }
 
   /** Returns the names of the holders, in alphabetical order. */
@@ -162,29 +187,19 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
   /**
    * Returns the pods whose copies of a namespace the cluster cannot rely on during a disruption.
    * These are the targets, and the holders that have left since the snapshot. A holder that has
-   * returned still counts, because it may lack records until the migrations have ended.
+   * returned still counts, because it may lack records until the cluster is stable.
    */
   public static List<String> departing(SafetyContext context, String namespace) {
-    Optional<RecordHolders> holders = of(context, namespace);
-    Set<String> pods = new TreeSet<>();
+    Optional<RecordHolders> holders = beforeDisruption(context, namespace);
+    Set<String> pods = new TreeSet<>(context.operatorState().disruption().lostNodes().keySet());
     if (holders.isEmpty()) {
       pods.addAll(NamespacePresence.podsWithNamespace(context, context.targets(), namespace));
-      pods.addAll(context.operatorState().disruption().lostNodes().keySet());
     } else {
+      pods.removeIf(holders.get()::wasLeftBehind);
       pods.addAll(context.targets());
-      holders.get().pods().stream().filter(holders.get()::hasLeft).forEach(pods::add);
+      holders.get().pods().stream().filter(holders.get()::hasStopped).forEach(pods::add);
     }
     return List.copyOf(pods);
-  }
-
-  private boolean hasLeft(String pod) {
-    LostNode lost = context.operatorState().disruption().lostNodes().get(pod);
-    if (lost == null) {
-      return hasStopped(pod);
-    }
-    boolean hasRecoveredSince =
-        !lost.clusterKey().equals(snapshot.clusterKey()) && lost.since().isBefore(snapshot.since());
-    return !hasRecoveredSince || hasStopped(pod) || context.node(pod).known().isEmpty();
   }
 
   /**

@@ -6,6 +6,7 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import java.util.Collections;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -40,7 +41,7 @@ public final class ReplicatedStorage {
    */
   public static SortedSet<String> requiredPaths(
       ClusterSpec applied, ClusterSpec desired, int rackId, ObjectNames names) {
-    SortedSet<String> paths = new TreeSet<>();
+    NavigableSet<String> paths = new TreeSet<>();
     Optional<Rack> rack = desired.rack(rackId).or(() -> applied.rack(rackId));
     if (rack.isEmpty()) {
       return paths;
