@@ -57,9 +57,10 @@ class RenderedScriptsTest {
   /** Not directives in the scripts, where they would change the objects in every cluster. */
   private static final List<Suppression> SUPPRESSIONS =
       List.of(
-          // This one is read through ${!name}.
+          // These two are read through ${!name}.
 
           new Suppression("SC2034", "NODE_IP=${BASH_REMATCH"),
+          new Suppression("SC2034", "NODE_ID=$(printf"),
 
           // These variables are meant to be empty.
           new Suppression("SC1007", "local line previous= cause= verbose="),
