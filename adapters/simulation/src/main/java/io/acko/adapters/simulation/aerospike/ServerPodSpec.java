@@ -33,6 +33,11 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
         .map(scripts::filledIn)
         .map(
             text ->
+                hasMigrationAgent() && pod.pod().lastTermination().isPresent()
+                    ? PodConf.withFactors(text, PodFiles.inConfigMap(store, pod))
+                    : text)
+        .map(
+            text ->
                 hasMigrationAgent()
                     ? scripts.withMinClusterSize(text, PodFiles.inConfigMap(store, pod))
                     : text);

@@ -28,6 +28,9 @@ final class Kubelet implements StoreChange.Listener {
   private static final Duration INIT_POLL_INTERVAL = Duration.ofSeconds(2);
   private static final int DEFAULT_GRACE = 30;
 
+  /** A server stops by itself, so it does not use up a grace period of hours. */
+  private static final int LONGEST_END_SECONDS = 600;
+
   /** Without a preStop hook, a server with little data has stopped after this time (measured). */
   private static final Duration FASTEST_END = Duration.ofMillis(400);
 
@@ -372,7 +375,9 @@ final class Kubelet implements StoreChange.Listener {
               .flatMap(JsonValue::asInteger)
               .orElse(DEFAULT_GRACE);
       Duration most =
-          pod.pod().running() ? Duration.ofSeconds(Math.max(1, grace)) : Duration.ofSeconds(1);
+          pod.pod().running()
+              ? Duration.ofSeconds(Math.clamp(grace, 1, LONGEST_END_SECONDS))
+              : Duration.ofSeconds(1);
       Duration least =
           most.compareTo(Duration.ofSeconds(1)) > 0 ? FASTEST_END : Duration.ofMillis(50);
       if (files.migrationHold(pod, engine.now()).filter(Duration::isZero).isEmpty()) {

@@ -156,6 +156,13 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
             .flatMap(pod -> aerospike.server(pod.key()).stream())
             .filter(Server::isRunning)
             .toList();
+    // The cluster can count as stable without an ignored pod. Its PVC still has its records.
+    List<Server> ignored =
+        members.stream()
+            .filter(one -> !stable.pods().containsKey(one.pod().key().name()))
+            .filter(one -> store.get(one.pod().key()).isPresent() && !hasLostStorage(one))
+            .flatMap(one -> one.server().stream())
+            .toList();
     members =
         atReconcileStart.stream()
             .filter(one -> stable.pods().containsValue(one.pod().uid()))
@@ -171,7 +178,10 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
             .map(kept -> ((AuditResult.Kept) kept).key())
             .toList();
     List<String> missing =
-        records.stream().filter(key -> read(servers, key) instanceof Read.NotFound).toList();
+        records.stream()
+            .filter(key -> read(servers, key) instanceof Read.NotFound)
+            .filter(key -> read(ignored, key) instanceof Read.NotFound)
+            .toList();
     // A loss that the user accepted needs no report, even if only the servers crashed and no pod
     // was removed.
     if (unreported.isEmpty() && !consent.isInEffect()) {

@@ -137,9 +137,11 @@ public final class HolderTracker implements Oracle, MeshListener {
   boolean lacksPodsOfRecreatedCluster(List<Server> group) {
     return historyDeleted
         && group.size()
-            < store.list(Kinds.STATEFUL_SET).stream()
-                .mapToInt(set -> set.spec().integer("replicas").orElse(0))
-                .sum();
+            < Math.max(
+                holders().volumes().size(),
+                store.list(Kinds.STATEFUL_SET).stream()
+                    .mapToInt(set -> set.spec().integer("replicas").orElse(0))
+                    .sum());
   }
 
   boolean hasJoiners() {

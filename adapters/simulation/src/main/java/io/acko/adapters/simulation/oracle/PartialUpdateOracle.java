@@ -11,6 +11,7 @@ import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.domain.disruption.facts.DataLossOverride;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,9 @@ public final class PartialUpdateOracle implements Oracle, MeshListener {
 
   /** Whether the status currently has a problem with one of the reasons in {@link #REPORTS}. */
   private boolean statusReports;
+
+  /** The generation of the spec for which the user accepts lost updates; 0 if there is none. */
+  private long acceptedGeneration;
 
   private int destroyed;
 
@@ -177,6 +181,7 @@ public final class PartialUpdateOracle implements Oracle, MeshListener {
     exemptions.use(exemption);
     if (unreported.isEmpty()
         && !statusReports
+        && !(acceptedGeneration > 0 && tracker.holders().replicas() == 1)
         && !tracker.policy().expendable().contains(namespace)
         && tracker.isKnownIncomplete(group)) {
       unreported = Optional.of(new Damage(engine.now(), through, through.clusterView().key()));
@@ -222,6 +227,7 @@ public final class PartialUpdateOracle implements Oracle, MeshListener {
   @Override
   public void changed(StoreChange change) {
     if (change.isOf(Kinds.CLUSTER)) {
+      trackConsent(change);
       statusReports =
           change.after().clusterStatus().problems().stream()
               .anyMatch(problem -> REPORTS.contains(problem.reason().text()));
@@ -229,6 +235,18 @@ public final class PartialUpdateOracle implements Oracle, MeshListener {
         unreported = Optional.empty();
         reportDue = false;
       }
+    }
+  }
+
+  /** With one replica, a user can accept that a restart loses updates. That needs no report. */
+  private void trackConsent(StoreChange change) {
+    Optional<String> value = change.after().annotation(DataLossOverride.ANNOTATION);
+    if (!value.equals(change.before().annotation(DataLossOverride.ANNOTATION))) {
+      List<String> entries = DataLossOverride.entriesIn(value.orElse(""));
+      boolean accepts = entries.contains(namespace) || entries.contains(namespace + ":updates");
+      acceptedGeneration = accepts ? change.after().generation() : 0;
+    } else if (change.after().generation() != acceptedGeneration) {
+      acceptedGeneration = 0;
     }
   }
 

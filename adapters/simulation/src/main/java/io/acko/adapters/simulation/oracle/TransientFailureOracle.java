@@ -66,6 +66,9 @@ public final class TransientFailureOracle implements Oracle {
   /** The clusters whose current reconcile had a failure that the breaker may count. */
   private final Set<ClusterKey> failing = new TreeSet<>();
 
+  /** The objects that this reconcile has changed. If a response was lost, no retry is needed. */
+  private final Set<String> stored = new TreeSet<>();
+
   /** Active while the current write is a delayed write from a former leader. */
   private final DelayedWriteDetector delayedWrite;
 
@@ -106,6 +109,7 @@ public final class TransientFailureOracle implements Oracle {
     began.put(key, clock.now());
     settings.put(key, clock.changeCount());
     failing.remove(key);
+    stored.clear();
     pastThreshold.remove(key);
   }
 
@@ -150,6 +154,9 @@ public final class TransientFailureOracle implements Oracle {
 
   @Override
   public void changed(StoreChange change) {
+    if (change.by() == StoreWriter.OPERATOR) {
+      stored.add(change.key().kind() + "/" + change.key().name());
+    }
     if (change.isOf(Kinds.CLUSTER)
         && change.by() == StoreWriter.OPERATOR
         && change.kind() == StoreChange.Kind.MODIFIED) {
@@ -311,6 +318,7 @@ public final class TransientFailureOracle implements Oracle {
                       run.step() instanceof WriteStep.Apply
                           && run.outcome().countedFailure().isPresent())
               .map(run -> run.step().target())
+              .filter(target -> !stored.contains(target.kind().kind() + "/" + target.name()))
               .toList());
     }
     report

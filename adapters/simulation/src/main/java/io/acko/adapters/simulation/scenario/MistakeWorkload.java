@@ -261,7 +261,13 @@ final class MistakeWorkload {
       pause("resumes after", REACTION_TIME);
       denial = resume();
     }
-    boolean mayStay = tookEffect && IrreversibleEdit.mayStay(mistake, moment == Moment.CREATION);
+    // A scheduled pod can start at any moment, so its PVCs can no longer be replaced.
+    boolean usesPvcs =
+        moment == Moment.CREATION
+            && mistake.change().contains("persistentVolume")
+            && env.user().pods().stream().anyMatch(pod -> !pod.pod().node().isEmpty());
+    boolean mayStay =
+        (tookEffect || usesPvcs) && IrreversibleEdit.mayStay(mistake, moment == Moment.CREATION);
     if (mayStay
         && (denial.isPresent() || engine.runUntil(this::isRefusedByOperator, LONGEST_PAUSE))) {
       engine.addTrace("user", "keeps", mistake.change());

@@ -3,7 +3,9 @@ package io.acko.adapters.simulation.aerospike.conf;
 import io.acko.domain.aerospike.config.AerospikeNodeId;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.StartupFiles;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,6 +20,8 @@ public record PodConf(String pod, String address, String node, String advertised
       Pattern.compile("\\bMY_(ALTERNATE_)?ACCESS_(ADDRESS|PORT)\\b");
 
   private static final Pattern MINIMUM = Pattern.compile("\tmin-cluster-size .*\n");
+  private static final Pattern NAMESPACE = Pattern.compile("(?ms)^namespace (\\S+) \\{$.*?^}");
+  private static final Pattern FACTOR = Pattern.compile("\treplication-factor \\d+\n");
   private static final Pattern RACK_AND_ORDINAL = Pattern.compile("-(\\d{1,9})-(\\d{1,9})$");
 
   /** Returns the configuration with the placeholders replaced. */
@@ -57,6 +61,40 @@ public record PodConf(String pod, String address, String node, String advertised
         .matcher(text)
         .replaceAll("")
         .replaceFirst("(?m)^service \\{\n", "$0" + Matcher.quoteReplacement(line));
+  }
+
+  /**
+   * Takes the replication factors from the ConfigMap, like the start script in a restarted
+   * container.
+   */
+  public static String withFactors(String text, JsonObject configMap) {
+    Map<String, String> factors = new TreeMap<>();
+    NAMESPACE
+        .matcher(configMap.text("aerospike.conf").orElse(""))
+        .results()
+        .forEach(
+            block ->
+                factors.put(
+                    block.group(1),
+                    FACTOR
+                        .matcher(block.group())
+                        .results()
+                        .map(MatchResult::group)
+                        .findFirst()
+                        .orElse("")));
+    return NAMESPACE
+        .matcher(text)
+        .replaceAll(
+            block -> {
+              String line = factors.get(block.group(1));
+              return Matcher.quoteReplacement(
+                  line == null
+                      ? block.group()
+                      : FACTOR
+                          .matcher(block.group())
+                          .replaceAll("")
+                          .replaceFirst("\n", "\n" + line));
+            });
   }
 
   /** Replaces whole words only. */
