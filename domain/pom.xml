@@ -99,6 +99,10 @@
               <!-- To add a class, list it here and its tests below. The final * includes nested classes. -->
               <targetClasses>
                 <class>io.acko.domain.breaker.*</class>
+                <class>io.acko.domain.disruption.facts.DataLossOverride*</class>
+                <class>io.acko.domain.disruption.facts.MinClusterSize*</class>
+                <class>io.acko.domain.disruption.facts.RecordHolders*</class>
+                <class>io.acko.domain.disruption.facts.RequiredMembers*</class>
                 <class>io.acko.domain.failure.*</class>
                 <class>io.acko.domain.observation.PodAdmission*</class>
                 <class>io.acko.domain.policy.preflight.SuccessorCheck*</class>
@@ -107,6 +111,10 @@
               </targetClasses>
               <targetTests>
                 <test>io.acko.domain.breaker.*</test>
+                <test>io.acko.domain.disruption.DataLossOverrideTest</test>
+                <test>io.acko.domain.disruption.MinClusterSizeTest</test>
+                <test>io.acko.domain.disruption.MissingDataFilesTest</test>
+                <test>io.acko.domain.disruption.RecordHoldersTest</test>
                 <test>io.acko.domain.failure.*</test>
                 <test>io.acko.domain.observation.PodAdmissionTest</test>
                 <test>io.acko.domain.policy.preflight.SuccessorCheckTest</test>

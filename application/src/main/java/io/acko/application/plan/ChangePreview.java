@@ -49,8 +49,8 @@ public record ChangePreview(
     return forecast.steps().known().isPresent() ? PlanVerdict.WOULD_PROCEED : PlanVerdict.UNKNOWN;
   }
 
-  /** Returns the preview for a manifest that allows data loss in these Aerospike namespaces. */
-  public ChangePreview withConsentFor(List<String> namespaces) {
+  /** Returns the preview for a manifest whose allow-data-loss annotation has these entries. */
+  public ChangePreview withConsentFor(List<String> entries) {
     return new ChangePreview(
         key,
         observed,
@@ -60,7 +60,7 @@ public record ChangePreview(
         rejection,
         configuration,
         pods,
-        risks.stream().map(risk -> risk.withConsentFor(namespaces)).toList(),
+        risks.stream().map(risk -> risk.withConsentFor(entries)).toList(),
         forecast);
   }
 }

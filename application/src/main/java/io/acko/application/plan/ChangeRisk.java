@@ -1,5 +1,6 @@
 package io.acko.application.plan;
 
+import io.acko.domain.disruption.facts.DataLossOverride;
 import java.util.Collection;
 
 /**
@@ -27,12 +28,14 @@ public record ChangeRisk(Type type, String where, String what) {
   }
 
   /**
-   * Applies the user's consent to lose data in these Aerospike namespaces. There, {@link
+   * Applies the entries of the user's consent. If they cover record evictions, {@link
    * Type#NEEDS_CONSENT} becomes {@link Type#DATA_LOSS}, because the operator would no longer wait.
    * Any other risk is returned unchanged.
    */
-  ChangeRisk withConsentFor(Collection<String> namespaces) {
-    boolean isAllowed = namespaces.stream().anyMatch(name -> where.equals("namespace " + name));
+  ChangeRisk withConsentFor(Collection<String> entries) {
+    String namespace = where.replace("namespace ", "");
+    boolean isAllowed =
+        DataLossOverride.intends(entries, DataLossOverride.Loss.EVICTED_RECORDS.entries(namespace));
     return type == Type.NEEDS_CONSENT && isAllowed
         ? new ChangeRisk(Type.DATA_LOSS, where, what)
         : this;

@@ -498,7 +498,7 @@ public enum PersistedKey {
       "a rack's ConfigMap",
       Writer.OPERATOR,
       "The data files and devices that each pod in members must have. If one is missing or"
-          + " empty, the pod has lost records, and it waits like a new pod."),
+          + " empty, the pod has lost records. It reports that and, if required-members is set, waits like a new pod."),
   MIN_CLUSTER_SIZE(
       Kind.CONFIG_MAP_KEY,
       "min-cluster-size",

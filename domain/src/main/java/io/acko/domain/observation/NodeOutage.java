@@ -1,16 +1,13 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.failure.Reading;
-import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * A pod that depends on a Kubernetes node that is not Ready: it is scheduled on that node, or it is
@@ -60,42 +57,24 @@ public record NodeOutage(ObservedPod pod, KubernetesNodeHealth node, List<String
     return !pod.ready() || pod.terminating();
   }
 
-  /** Returns the problem, which names the node and what the user can do. */
-  public Problem problem(ObservedCluster observed) {
+  /**
+   * Returns the problem, which names the node and what the user can do.
+   *
+   * @param hasCopiesElsewhere whether other pods are known to have all records of this pod
+   */
+  public Problem problem(ObservedCluster observed, boolean hasCopiesElsewhere) {
     String volumes =
         pvcs.isEmpty() ? "" : ", and no other node can access PVC " + String.join(", ", pvcs);
     return new Problem(
             Reason.KUBERNETES_NODE_DOWN, pod.name(), pod.name() + ": " + node.text() + volumes)
-        .withAction(action(observed));
+        .withAction(action(observed, hasCopiesElsewhere));
   }
 
-  /**
-   * Returns whether every record of these pods has a replica on another Aerospike node. A node
-   * counts only if it has run without interruption since the cluster was last stable. So the result
-   * is true if every Aerospike namespace then had more replicas than the number of nodes that have
-   * left, including these pods. Migrations are ignored, because they only add further replicas.
-   */
-  public static boolean othersHoldRecordsOf(ObservedCluster observed, List<String> pods) {
-    DisruptionState history = observed.storedState().disruption();
-    Set<String> left = new TreeSet<>(history.lostNodes().keySet());
-    left.addAll(pods);
-    of(observed).forEach(outage -> left.add(outage.pod().name()));
-    return history
-        .lastStable()
-        .filter(
-            stable ->
-                stable.storage().replicas().values().stream()
-                    .allMatch(replicas -> replicas > left.size()))
-        .isPresent();
-  }
-
-  private String action(ObservedCluster observed) {
+  private String action(ObservedCluster observed, boolean hasCopiesElsewhere) {
     String namespace = observed.resource().key().namespace();
     if (!pvcs.isEmpty()) {
       String when =
-          othersHoldRecordsOf(observed, List.of(pod.name()))
-              ? "if it cannot return"
-              : "only to give up the records on it";
+          hasCopiesElsewhere ? "if it cannot return" : "only to give up the records on it";
       return "restore the node or, %s, run: kubectl delete -n %s pvc/%s pod/%s"
           .formatted(when, namespace, String.join(" pvc/", pvcs), pod.name());
     }

@@ -41,7 +41,8 @@ public final class StartupFiles {
    * pods.
    *
    * <p>If the ConfigMap has no {@link #REQUIRED_MEMBERS} entry, reaching one listed pod is enough.
-   * In that case, the list is present only while pods are being added.
+   * In that case, the list is present only while pods are being added, or together with {@link
+   * #MEMBERS_HAVE_DATA}.
    */
   public static final String MEMBERS = PersistedKey.MEMBERS.key();
 
@@ -51,7 +52,8 @@ public final class StartupFiles {
   /**
    * One line per file or device that holds the records of each of the {@link #MEMBERS}: its path in
    * the server container. A pod tests the paths that its own configuration uses. If one of them is
-   * missing or empty, the pod reports that, and waits like a pod that is not listed.
+   * missing or empty, the pod reports that. If the ConfigMap has {@link #REQUIRED_MEMBERS}, the pod
+   * also waits like a pod that is not listed.
    */
   public static final String MEMBERS_HAVE_DATA = PersistedKey.MEMBERS_HAVE_DATA.key();
 

@@ -16,7 +16,7 @@ public record PossibleDataLoss(
 
   /** What has happened to the pods, from the smallest loss to the largest. */
   public enum Kind {
-    /** The pods were killed and kept their storage, so only unflushed writes are affected. */
+    /** Each record still has a stored copy, but that copy may lack the latest writes. */
     RECENT_WRITES,
     /**
      * The cluster served clients without these pods, so updates may have replaced the records

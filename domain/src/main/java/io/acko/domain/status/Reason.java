@@ -25,8 +25,8 @@ public enum Reason implements ApiEnum {
   RECENT_WRITES_MAY_BE_LOST(
       "RecentWritesMayBeLost",
       Category.DATA_LOSS,
-      "all servers that hold some of the records were killed together, before they had flushed their last writes; this is reported for 24 hours",
-      "repeat or check the writes of the last seconds before the failure; this report ends after 24 hours"),
+      "all servers that hold some of the records were killed together, before they had flushed their last writes, or a pod lost its storage before a restarted pod had caught up; this is reported for 24 hours",
+      "repeat or check the writes from a few seconds before the first failure until the last one; this report ends after 24 hours"),
   CLUSTER_INCOMPLETE(
       "ClusterIncomplete",
       Category.DATA_UNAVAILABLE,

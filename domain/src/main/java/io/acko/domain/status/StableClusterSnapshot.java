@@ -89,7 +89,7 @@ public record StableClusterSnapshot(
     pvcs.keySet().removeIf(pvc -> holders.stream().noneMatch(pod -> pvc.endsWith("-" + pod)));
     StorageSnapshot copied =
         new StorageSnapshot(union(storage.replicas(), joined.storage.replicas()), containers, pvcs);
-    return new StableClusterSnapshot(clusterKey, kept, since, copied, holders)
+    return new StableClusterSnapshot(clusterKey, kept, joined.since, copied, holders)
         .withMembersOf(joined);
   }
 

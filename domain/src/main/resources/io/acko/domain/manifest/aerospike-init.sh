@@ -43,7 +43,10 @@ mode=${1:-}
 reaches_cluster() {
   local members member others=()
   members=$(cat /configmap/__MEMBERS_KEY__ 2>/dev/null) || return 0
-  if [[ $mode == emptied && ! -s /configmap/__HAVE_DATA_KEY__ ]]; then return 0; fi
+  # If the operator calculates no minimum, an emptied pod only reports its loss.
+  if [[ $mode == emptied && ! (-s /configmap/__HAVE_DATA_KEY__ && -s /configmap/__REQUIRED_KEY__) ]]; then
+    return 0
+  fi
   for member in $members; do
     if [ "${member%%.*}" != "${POD_NAME:-}" ]; then
       others+=("$member")

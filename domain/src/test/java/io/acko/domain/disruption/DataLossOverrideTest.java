@@ -95,8 +95,12 @@ class DataLossOverrideTest {
 
   @Test
   void valueNamesEachNamespaceOnce() {
-    assertThat(DataLossOverride.namespacesIn("test:demo-0-1, test:evictions,,cache@1a"))
-        .containsExactly("test", "cache");
+    List<String> listed = DataLossOverride.entriesIn("test:demo-0-1, test:stop-writes,,cache@1a");
+
+    assertThat(listed).containsExactly("test:demo-0-1", "test:stop-writes", "cache");
+    assertThat(DataLossOverride.intends(listed, List.of("test:stop-writes", "cache:evictions")))
+        .isTrue();
+    assertThat(DataLossOverride.intends(listed, List.of("test:evictions"))).isFalse();
     assertThat(
             DataLossOverride.valueIn(
                 Doc.of("{metadata: {annotations: {acko.io/allow-data-loss: test}}}")))

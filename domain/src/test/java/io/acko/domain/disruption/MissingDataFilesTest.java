@@ -80,6 +80,21 @@ class MissingDataFilesTest {
         .contains(DATA + "test.dat\n");
   }
 
+  @ParameterizedTest
+  @CsvSource({"1", "3"})
+  void podsWithOneReplicaReportAnEmptiedDiskButDoNotWait(int size) {
+    TestCluster single = TestCluster.stable(Clusters.persistent(size), 1).withPvcs();
+    single.reconcile();
+    assertThat(single.observed().configMapEntry(0, StartupFiles.MEMBERS_HAVE_DATA))
+        .contains(DATA + "test.dat\n");
+    assertThat(single.observed().configMapEntry(0, StartupFiles.REQUIRED_MEMBERS)).isEmpty();
+
+    single.pod("demo-0-0").reportMissingData();
+    single.joined("A1").reconcile();
+
+    assertThat(single.status().problem(Reason.RECORDS_MAY_BE_LOST)).isPresent();
+  }
+
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',
@@ -97,7 +112,12 @@ class MissingDataFilesTest {
     ClusterSpec desired = ClusterSpec.read(cluster.spec().document().overlaidBy(Doc.of(patch)));
 
     assertThat(
-            ReplicatedStorage.requiredPaths(cluster.spec(), desired, 0, cluster.observed().names()))
+            ReplicatedStorage.requiredPaths(
+                cluster.spec(),
+                desired,
+                0,
+                cluster.observed().names(),
+                ReplicatedStorage.factors(desired, cluster.observed().names()).keySet()))
         .as(change)
         .map(path -> path.replace(DATA, ""))
         .isEqualTo(expected == null ? List.of() : List.of(expected.split(" ", -1)));

@@ -9,7 +9,9 @@ import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
+import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RequiredMembers;
@@ -17,17 +19,25 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Disruption;
+import io.acko.domain.status.Journal;
 import io.acko.domain.status.PossibleDataLoss;
+import io.acko.domain.status.Reason;
+import io.acko.domain.status.Refill;
+import io.acko.domain.status.RefillPlan;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -150,7 +160,7 @@ class RecordHoldersTest {
     TestCluster cluster = stable(3, 2);
     replaceWithEmptyPod(cluster, "demo-0-2");
     migrating(cluster, "A1");
-    assertThat(holders(cluster).intact()).isEqualTo(pods("0 1"));
+    assertThat(required(cluster)).isEqualTo(new RequiredMembers(pods("0 1"), 2));
     assertThat(minimum(cluster)).isEqualTo(3);
 
     withoutCluster(cluster).reporting("service/min-cluster-size", "3");
@@ -226,8 +236,9 @@ class RecordHoldersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2,true", "3,false"})
-  void emptiedPodMayHaveTakenThePlaceOfARestartedOne(String itsMinimum, boolean reported) {
+  @CsvSource({"2,OVERWRITTEN", "3,RECENT_WRITES"})
+  void emptiedPodMayHaveTakenThePlaceOfARestartedOne(
+      String itsMinimum, PossibleDataLoss.Kind reported) {
     TestCluster cluster = stable(3, 2);
     replaceWithEmptyPod(cluster, "demo-0-2");
     cluster.addPod("demo-0-1", 0, "A1");
@@ -235,8 +246,7 @@ class RecordHoldersTest {
     cluster.joined("A1").reporting("service/min-cluster-size", "2");
     cluster.pod("demo-0-2").responses().set("service/min-cluster-size", itsMinimum);
 
-    assertThat(loss(cluster))
-        .isEqualTo(Optional.of(PossibleDataLoss.Kind.OVERWRITTEN).filter(_ -> reported));
+    assertThat(loss(cluster)).contains(reported);
   }
 
   @ParameterizedTest
@@ -330,6 +340,240 @@ class RecordHoldersTest {
     cluster.without("demo-0-0");
 
     assertThat(holders(cluster).intact()).isEqualTo(pods("1 2"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true,0 1 2", "false,0 1"})
+  void removedPodKeepsItsRecordsIfItWasAMember(boolean wasReady, String intact) {
+    TestCluster cluster = scalingDown(wasReady);
+
+    assertThat(holders(cluster).intact()).isEqualTo(pods(intact));
+    assertThat(emptied(cluster, "test")).isEqualTo(pods("2"));
+  }
+
+  @Test
+  void removedPodReturnsIfAnotherPodLosesItsVolumeDuringTheCopy() {
+    TestCluster cluster = scalingDown(true);
+    loseVolume(withoutCluster(cluster.without("demo-0-1")), "demo-0-1");
+
+    assertThat(required(cluster)).isEqualTo(new RequiredMembers(pods("0 2"), 2));
+    assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(3);
+    assertThat(loss(cluster)).isEmpty();
+  }
+
+  @Test
+  void removedPodReturnsIfAnotherPodFindsItsDiskEmpty() {
+    TestCluster cluster = withoutCluster(scalingDown(true));
+    cluster.pod("demo-0-1").reportMissingData().server(ServerContainerState.RUNNING).unreachable();
+
+    assertThat(ScaleUpCalculator.replicas(cluster.withHistoryUpdated().observed()))
+        .containsExactly(3);
+  }
+
+  @Test
+  void removedPodStaysAwayIfAnotherPodOnlyStops() {
+    TestCluster cluster = withoutCluster(scalingDown(true).without("demo-0-1"));
+
+    cluster.reconcile();
+
+    assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(2);
+    assertThat(cluster.status().problem(Reason.CLUSTER_INCOMPLETE).orElseThrow().message())
+        .endsWith("It waits for demo-0-1");
+
+    cluster.withUnappliedSpec(spec(3, 2)).withHistoryUpdated();
+    assertThat(cluster.operatorState().journal().scaleDown()).as("after a revert").isEmpty();
+  }
+
+  @Test
+  void partlyFilledPodIsRequiredOnceItsSourceIsLost() {
+    TestCluster cluster = stable(3, 2);
+    replaceWithEmptyPod(cluster, "demo-0-2");
+    migrating(cluster, "A1");
+
+    loseVolume(withoutCluster(cluster.without("demo-0-1").without("demo-0-2")), "demo-0-1");
+
+    assertThat(required(cluster)).isEqualTo(new RequiredMembers(pods("0 2"), 2));
+    assertThat(loss(cluster)).contains(PossibleDataLoss.Kind.STORAGE_LOST);
+  }
+
+  @Test
+  void factorThatIsNotLoweredYetKeepsTheProtection() {
+    TestCluster cluster = stable(2, 2).without("demo-0-1");
+    cluster.joined("A1").reporting("namespace/test/effective_replication_factor", "1").reconcile();
+
+    cluster.without("demo-0-0").withUnappliedSpec(spec(1, 1));
+
+    assertThat(required(cluster)).isEqualTo(new RequiredMembers(pods("0"), 1));
+    assertThat(cluster.observed().configMapEntry(0, StartupFiles.MEMBERS_HAVE_DATA)).isPresent();
+  }
+
+  @Test
+  void deletedStatefulSetDoesNotEndTheWaitToLowerTheFactor() {
+    TestCluster cluster = stable(3, 2).withUnappliedSpec(spec(1, 1));
+    cluster.podNames().forEach(cluster::without);
+
+    cluster.withoutObject(cluster.observed().names().statefulSet(0));
+
+    assertThat(DeferredFactors.of(cluster.safety())).containsEntry("test", 2);
+  }
+
+  @Test
+  void factorIsLoweredOnlyAfterTheScaleDownIsVerified() {
+    TestCluster cluster = scalingDown(true).withUnappliedSpec(spec(2, 1));
+
+    assertThat(DeferredFactors.of(cluster.safety())).containsEntry("test", 2);
+  }
+
+  @Test
+  void olderCopiesAreRequiredOnceAllCurrentCopiesAreLost() {
+    TestCluster cluster = stable(4, 2).without("demo-0-3");
+    recovered(cluster, "A1");
+
+    loseVolume(withoutCluster(cluster.without("demo-0-2")), "demo-0-2");
+    assertThat(required(cluster)).isEqualTo(new RequiredMembers(pods("0 1"), 2));
+
+    loseVolume(cluster.without("demo-0-1"), "demo-0-1");
+    assertThat(required(cluster)).isEqualTo(new RequiredMembers(pods("0 3"), 2));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4,3,0 1 2 3", "3,3,0 1 2", "3,0 1 2 3,0 1 2 3"})
+  void podMayHaveJoinedAndStoppedBetweenTwoObservations(
+      String size, String stopping, String expected) {
+    TestCluster cluster = stable(3, 2).withSpec(spec(4, 2));
+    cluster.addPod("demo-0-3", 0, "A1");
+    cluster.joined("A1").reporting(MIGRATIONS, "7").reporting("statistics/cluster_size", size);
+
+    pods(stopping).forEach(pod -> cluster.pod(pod).terminating().unreachable());
+
+    assertThat(holders(cluster.withPvcs()).pods()).isEqualTo(pods(expected));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"data,0,cache test", "local,0 1 2,cache", "logs,0 1 2,''"})
+  void onlyThePvcOfAProtectedNamespaceEndsTheWaitForAPod(
+      String volume, String required, String reported) {
+    String patch =
+        """
+        {lifecycle: {cacheNamespaces: [cache]},
+         aerospikeConfig: {namespaces: [
+           {name: test, storage-engine: {type: device, file: /data/test, filesize: 1G}},
+           {name: cache, storage-engine: {type: device, file: /local/cache, filesize: 1G}}]},
+         storage: {volumes: [
+           {name: data, source: {persistentVolume: {size: 10Gi}}, aerospike: {path: /data}},
+           {name: local, source: {persistentVolume: {size: 10Gi}}, aerospike: {path: /local}},
+           {name: logs, source: {persistentVolume: {size: 10Gi}}, aerospike: {path: /logs}}]}}
+        """;
+    TestCluster cluster =
+        TestCluster.stable(ClusterSpec.read(spec(3, 2).document().overlaidBy(Doc.of(patch))))
+            .withPvcs();
+
+    pods("1 2").forEach(pod -> cluster.without(pod).withoutObject(ObjectNames.pvc(volume, pod)));
+
+    assertThat(RequiredMembers.of(cluster.safety()).orElseThrow().pods()).isEqualTo(pods(required));
+    assertThat(
+            Stream.of("cache", "test")
+                .filter(name -> !emptied(cluster, name).isEmpty())
+                .collect(Collectors.joining(" ")))
+        .isEqualTo(reported);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PENDING,false,1,true,false",
+    "ABANDONED,false,1,true,false",
+    "REFILLING,false,0 1,false,true",
+    "COMPLETED,false,0 1,false,true",
+    "REFILLING,true,0 1,false,false",
+    "REFILLING,true,1,false,true"
+  })
+  void refillTakesACopyAwayUnlessThePeersHaveRestoredIt(
+      Refill.Stage stage, boolean awaitsMigrations, String peers, boolean intact, boolean emptied) {
+    TestCluster cluster = stable(3, 2);
+    Refill refill =
+        new Refill(
+            "demo-0-2",
+            cluster.observed().pod("demo-0-2").orElseThrow().uid(),
+            Optional.empty(),
+            cluster.safety().uids(pods(peers)),
+            new RefillPlan(List.of("test"), awaitsMigrations),
+            cluster.now(),
+            stage,
+            "");
+
+    cluster
+        .without("demo-0-2")
+        .operatorState(cluster.operatorState().withDisruption(state -> state.withRefill(refill)));
+
+    assertThat(holders(cluster).intact().contains("demo-0-2")).isEqualTo(intact);
+    assertThat(emptied(cluster, "test").contains("demo-0-2")).isEqualTo(emptied);
+  }
+
+  @Test
+  void consentDoesNotNameAPodThatIsBackWithItsRecords() {
+    TestCluster cluster = stable(4, 2).without("demo-0-3");
+    cluster.pod("demo-0-1").restartContainer();
+    replaceWithEmptyPod(cluster, "demo-0-2");
+
+    assertThat(atRisk(cluster)).isEqualTo(Loss.onlyOn(pods("0 2 3")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,test", "3,test:demo-0-0"})
+  void consentForABrokenPodWithOneReplicaDoesNotCoverTheNextPod(int size, String entry) {
+    Effect repair = new Effect(pods("0"), Effect.Stops.UNREADY_POD, Effect.Returns.AS_SPECIFIED);
+    TestCluster cluster = TestCluster.stable(Clusters.spec(size), 1);
+
+    assertThat(RecordHolders.atRisk(cluster.safety().with(repair), "test").entries("test"))
+        .containsExactly(entry);
+  }
+
+  @Test
+  void consentDoesNotHideTheWritesThatACrashHasLost() {
+    TestCluster cluster = stable(3, 2).withSpec(TestCluster.changed(spec(3, 2)));
+    cluster.accept(Loss.onlyOn(pods("1 2")), "test");
+    pods("1 2").forEach(pod -> cluster.pod(pod).restartContainer());
+
+    cluster.joined("A1").reporting("service/min-cluster-size", "2");
+
+    assertThat(loss(cluster)).contains(PossibleDataLoss.Kind.RECENT_WRITES);
+  }
+
+  @Test
+  void podThatHasJustJoinedMayHoldTheOnlyCopies() {
+    TestCluster cluster = stable(3, 2).withSpec(spec(5, 2));
+    join(cluster, "demo-0-3", "demo-0-4");
+
+    cluster.without("demo-0-4");
+    assertThat(RecordHolders.haveCopiesElsewhere(cluster.safety(), pods("4"))).isTrue();
+    assertThat(RecordHolders.mayHoldOnlyCopy(cluster.safety()).test("demo-0-5", "test")).isFalse();
+
+    replaceWithEmptyPod(cluster, "demo-0-3");
+    assertThat(RecordHolders.haveCopiesElsewhere(cluster.safety(), pods("4"))).isFalse();
+    assertThat(RecordHolders.mayHoldOnlyCopy(cluster.safety()).test("demo-0-4", "test")).isTrue();
+  }
+
+  /** Returns a cluster whose third pod was removed, while the other two copy its records. */
+  private static TestCluster scalingDown(boolean wasReady) {
+    TestCluster cluster = stable(3, 2).withSpec(spec(2, 2));
+    Disruption removal =
+        new Disruption(
+            DisruptionRequest.scaleDown("demo-0", 3, "demo-0-2").type(),
+            cluster.safety().uids(pods("2")),
+            wasReady,
+            TestCluster.KEY,
+            cluster.now(),
+            Disruption.Stage.STARTED);
+    return cluster
+        .operatorState(cluster.operatorState().withJournal(_ -> new Journal(List.of(removal))))
+        .replicas("demo-0", 2)
+        .without("demo-0-2")
+        .joined("A1")
+        .reporting(MIGRATIONS, "7");
+  }
+
+  private static List<String> emptied(TestCluster cluster, String namespace) {
+    return holders(cluster).emptied(namespace, cluster.operatorState().disruption().refill());
   }
 
   private static TestCluster grownFromOnePod() {

@@ -138,6 +138,15 @@ class ServerStartScriptTest {
   }
 
   @Test
+  void withoutARequirementTheMemberReportsButDoesNotWait() throws Exception {
+    loseDataFile();
+    Files.delete(directory.resolve(StartupFiles.REQUIRED_MEMBERS));
+
+    assertThat(start("exit 5").waitFor()).as("reports").isZero();
+    assertThat(start("exit 5").waitFor()).isEqualTo(5);
+  }
+
+  @Test
   void testsOnlyThePathsOfItsOwnConfiguration() throws Exception {
     Path data = loseDataFile();
     Files.writeString(directory.resolve(StartupFiles.MEMBERS_HAVE_DATA), "true\n" + data + "2\n");
@@ -159,6 +168,7 @@ class ServerStartScriptTest {
             .replace("sleep 2", "exit 9"));
     Files.writeString(directory.resolve(StartupFiles.MEMBERS), "demo-0-1.demo/1\n127.0.0.1/1\n");
     Files.writeString(directory.resolve(StartupFiles.MEMBERS_HAVE_DATA), data + "\n");
+    Files.writeString(directory.resolve(StartupFiles.REQUIRED_MEMBERS), "1");
     return data;
   }
 

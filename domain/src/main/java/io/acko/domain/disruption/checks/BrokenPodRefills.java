@@ -66,12 +66,7 @@ public final class BrokenPodRefills {
 
   private static Optional<String> risk(SafetyContext context, String pod, String name) {
     boolean wasMember =
-        context
-            .operatorState()
-            .disruption()
-            .lastStable()
-            .filter(stable -> stable.pods().containsKey(pod))
-            .isPresent();
+        context.lastStable().filter(stable -> stable.pods().containsKey(pod)).isPresent();
     if (!wasMember) {
       return Optional.of(
           "namespace %s may have records only on %s, which is not known to have been a member when the cluster was last stable"

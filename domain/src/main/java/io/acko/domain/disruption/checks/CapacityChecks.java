@@ -187,8 +187,6 @@ public final class CapacityChecks {
     Duration time =
         DEFRAGMENTATION.plusSeconds(Math.min(nsupSeconds, LONGEST_NSUP_WAIT.toSeconds()));
     return context
-        .operatorState()
-        .disruption()
         .lastStable()
         .filter(stable -> context.now().isBefore(stable.since().plus(time)))
         .isPresent();

@@ -170,9 +170,7 @@ final class NamespaceHealthChecks {
             .distinct()
             .toList();
     for (String name : NamespaceFacts.names(context)) {
-      if (!emptied.isEmpty()
-          && NamespaceFacts.values(context, name, ObservedNamespace::replicationFactor)
-              .anyMatch(replicas -> replicas <= emptied.size())) {
+      if (!emptied.isEmpty() && RecordHolders.couldHoldAllCopies(context, emptied, name)) {
         risks.put(
             name,
             "namespace %s may have records only on %s, whose PVCs are being deleted and are lost when the pods stop"
@@ -266,8 +264,7 @@ final class NamespaceHealthChecks {
       return Optional.empty();
     }
     // With a single copy or stalled migrations, waiting does not help, so the check fails only if
-    // the
-    // pod would lose its data. Otherwise it waits for the other nodes to return.
+    // the pod would lose its data. Otherwise it waits for the other nodes to return.
     Optional<String> cause =
         hasOneReplica || (replicas.isPresent() && down.size() == 1) || context.effect().endsStall()
             ? RecordHolders.lossOnStop(context, name)

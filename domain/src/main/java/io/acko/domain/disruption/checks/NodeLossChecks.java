@@ -35,7 +35,7 @@ public final class NodeLossChecks {
 
   static List<String> checkHistoryKnown(SafetyContext context) {
     boolean known =
-        context.operatorState().disruption().lastStable().isPresent()
+        context.lastStable().isPresent()
             || (context.members().isEmpty() && unacceptedLosses(context, "").isEmpty());
     return known
         ? List.of()
@@ -198,8 +198,6 @@ public final class NodeLossChecks {
       SafetyContext context, BiPredicate<String, Uid> isLost) {
     Map<String, LostNode> found = new TreeMap<>();
     context
-        .operatorState()
-        .disruption()
         .lastStable()
         .ifPresent(
             stable ->
@@ -233,13 +231,7 @@ public final class NodeLossChecks {
 
   /** Returns whether any node reports a cluster key other than the last stable one. */
   private static boolean hasChanged(SafetyContext context) {
-    String before =
-        context
-            .operatorState()
-            .disruption()
-            .lastStable()
-            .map(StableClusterSnapshot::clusterKey)
-            .orElse("");
+    String before = context.lastStable().map(StableClusterSnapshot::clusterKey).orElse("");
     return context.nodes().stream()
         .flatMap(node -> node.membership().key().known().stream())
         .anyMatch(key -> !key.equals(before));
@@ -266,12 +258,7 @@ public final class NodeLossChecks {
   }
 
   private static Instant stableSince(SafetyContext context) {
-    return context
-        .operatorState()
-        .disruption()
-        .lastStable()
-        .map(StableClusterSnapshot::since)
-        .orElse(Instant.MAX);
+    return context.lastStable().map(StableClusterSnapshot::since).orElse(Instant.MAX);
   }
 
   /**

@@ -185,7 +185,7 @@ final class PodChecks {
    * expected members, but their PVCs may hold the only replicas of some records.
    */
   private static List<String> deletedRacks(SafetyContext context) {
-    if (context.operatorState().disruption().lastStable().isEmpty()) {
+    if (context.lastStable().isEmpty()) {
       return List.of();
     }
     ObjectNames names = context.observed().names();
@@ -208,7 +208,7 @@ final class PodChecks {
             set ->
                 "StatefulSet "
                     + set.name()
-                    + " was scaled down manually, and must have "
+                    + " was scaled down, and must have "
                     + set.retainedReplicas()
                     + " replicas again")
         .toList();

@@ -31,8 +31,6 @@ public record AbsentMembers(List<String> pods, List<String> remaining, int forme
     List<String> remaining = clusters.getFirst().pods();
     List<String> former =
         context
-            .operatorState()
-            .disruption()
             .lastStable()
             .map(stable -> List.copyOf(stable.pods().keySet()))
             .orElseGet(context.topology()::pods);

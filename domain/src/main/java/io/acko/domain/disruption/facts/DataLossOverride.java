@@ -128,9 +128,14 @@ public record DataLossOverride(
         .toList();
   }
 
-  /** Returns the namespaces that a value of the annotation names, regardless of its change ID. */
-  public static List<String> namespacesIn(String value) {
-    return entriesIn(value).stream().map(entry -> entry.split(":", -1)[0]).distinct().toList();
+  /**
+   * Returns whether a preview assumes consent to these entries. The change has no ID yet, so the
+   * manifest can only list what the user intends to accept. A namespace alone stands for all its
+   * losses.
+   */
+  public static boolean intends(Collection<String> listed, List<String> entries) {
+    return entries.stream()
+        .allMatch(entry -> listed.contains(entry) || listed.contains(entry.split(":", -1)[0]));
   }
 
   /**

@@ -10,6 +10,7 @@ import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.state.topology.RemovedMembers;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -41,9 +42,8 @@ public final class DeferredFactors {
     for (var desired : ReplicationFactors.of(context.spec()).byNamespace().entrySet()) {
       String name = desired.getKey();
       // If the user accepts the risk of one replica or of record evictions, the factor is lowered
-      // at once, because the change may need
-      // the room of the second replicas. That is not done if the spec has one pod, because a single
-      // pod gains no room from it.
+      // at once, because the change may need the room of the second replicas. That is not done if
+      // the spec has one pod, because a single pod gains no room from it.
       DataLossOverride consent = context.dataLossOverride();
       boolean isExpendable =
           context.spec().size() > 1
@@ -93,9 +93,14 @@ public final class DeferredFactors {
   private static boolean hasPodsToStop(SafetyContext context) {
     RackTopology topology = context.topology();
     boolean isRestarting = context.operatorState().journal().current().isPresent();
+    // A removal lasts until the other nodes have copied the records of the pod.
     boolean hasLeavingPod =
-        context.observed().pods().stream().anyMatch(pod -> !topology.pods().contains(pod.name()));
+        context.operatorState().journal().scaleDown().isPresent()
+            || context.observed().pods().stream()
+                .anyMatch(pod -> !topology.pods().contains(pod.name()));
+    // The pods of a deleted StatefulSet return first, and may then have to stop again.
     return isRestarting
+        || !RemovedMembers.of(context.observed()).isEmpty()
         || hasLeavingPod
         || topology.statefulSets().stream()
             .anyMatch(

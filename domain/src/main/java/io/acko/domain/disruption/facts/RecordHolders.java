@@ -4,6 +4,7 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
@@ -23,9 +24,11 @@ import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.storage.ReplicatedStorage;
 import io.acko.domain.state.storage.SupersededStorage;
 import io.acko.domain.state.topology.PodFailures;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.Refill;
 import io.acko.domain.status.StableClusterSnapshot;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +37,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -85,7 +89,7 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
 
   private boolean hasReturnedPod() {
     Map<String, String> containers = snapshot.storage().containers();
-    return context.operatorState().disruption().lastStable().stream()
+    return context.lastStable().stream()
         .flatMap(stable -> stable.storage().containers().entrySet().stream())
         .filter(before -> containers.containsKey(before.getKey()))
         .anyMatch(before -> !before.getValue().equals(containers.get(before.getKey())));
@@ -101,9 +105,7 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
   }
 
   private boolean recovers(String namespace) {
-    boolean ranAlone =
-        context.operatorState().disruption().lastStable().stream()
-            .anyMatch(stable -> stable.pods().size() == 1);
+    boolean ranAlone = context.lastStable().stream().anyMatch(stable -> stable.pods().size() == 1);
     return ranAlone || replicas(namespace) >= protectedReplicas().orElse(2);
   }
 
@@ -137,20 +139,31 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
    * Returns the lowest number of replicas among the namespaces that {@code min-cluster-size}
    * protects; empty if it protects none. A cache is not protected. Nor is a namespace with
    * replication factor 1, because every restart would stop the cluster. A node that runs alone has
-   * one replica whatever the factor is, so the factor in the spec then decides.
+   * one replica whatever the factor is, so the higher factor of the desired and the applied spec
+   * then decides.
    */
   public Optional<Integer> protectedReplicas() {
-    boolean ranAlone = pods().size() == 1 || snapshot.sources().size() == 1;
-    return storedReplicas().entrySet().stream()
-        .filter(namespace -> !context.dataLossOverride().caches().contains(namespace.getKey()))
-        .filter(
-            namespace ->
-                namespace.getValue() > 1
-                    || (ranAlone
-                        && ReplicatedStorage.factors(context.spec(), context.observed().names())
-                            .containsKey(namespace.getKey())))
-        .map(Map.Entry::getValue)
+    return protectedNamespaces().stream()
+        .map(name -> snapshot.storage().replicas().getOrDefault(name, 1))
         .min(Integer::compare);
+  }
+
+  /** Returns the namespaces of {@link #protectedReplicas}. */
+  public List<String> protectedNamespaces() {
+    boolean ranAlone = pods().size() == 1 || snapshot.sources().size() == 1;
+    List<String> replicatedBySpec =
+        Stream.of(context.spec(), appliedSpec())
+            .filter(_ -> ranAlone)
+            .flatMap(
+                spec ->
+                    ReplicatedStorage.factors(spec, context.observed().names()).keySet().stream())
+            .toList();
+    return storedReplicas().entrySet().stream()
+        .filter(
+            namespace -> namespace.getValue() > 1 || replicatedBySpec.contains(namespace.getKey()))
+        .map(Map.Entry::getKey)
+        .filter(name -> !context.observed().resource().lifecycle().cacheNamespaces().contains(name))
+        .toList();
   }
 
   /** Like the method of the same name for known holders. Without a history, the answer is yes. */
@@ -178,10 +191,16 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
         || some.stream().filter(pod -> !wasLeftBehind(pod)).count() >= replicas;
   }
 
+  /** Returns the pods that the cluster has recovered without, if they still have their storage. */
+  Stream<String> withOlderCopies() {
+    return context.lastStable().stream()
+        .flatMap(stable -> new RecordHolders(context, stable).intact().stream())
+        .filter(this::wasLeftBehind);
+  }
+
   private boolean wasLeftBehind(String pod) {
     return !snapshot.pods().containsKey(pod)
-        && context.operatorState().disruption().lastStable().stream()
-            .anyMatch(stable -> stable.pods().containsKey(pod));
+        && context.lastStable().stream().anyMatch(stable -> stable.pods().containsKey(pod));
   }
 
   /**
@@ -206,11 +225,11 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
    * Returns what the user must accept if the {@link #departing} pods could hold all copies of a
    * record. With one replica, that risk follows from the spec, and one consent covers all pods of
    * the change. Any other risk follows from a failure. The consent then names the pods, so that it
-   * does not cover the next failure.
+   * does not cover the next failure. It does not name a pod that is back with its records.
    */
   public static Loss atRisk(SafetyContext context, String namespace) {
     boolean hasOneReplica =
-        context.operatorState().disruption().lastStable().stream()
+        context.lastStable().stream()
                 .anyMatch(stable -> stable.storage().replicas().getOrDefault(namespace, 0) == 1)
             || NamespaceFacts.values(
                     context, namespace, ObservedNamespace::configuredReplicationFactor)
@@ -218,14 +237,89 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
     boolean followsFromSpec =
         lossBySpec(context.observed().resource(), namespace).isPresent()
             || context.targets().stream().allMatch(pod -> lossOfPvc(context, pod).isEmpty());
-    return hasOneReplica && followsFromSpec
-        ? Loss.RECORDS
-        : Loss.onlyOn(departing(context, namespace));
+    boolean anotherCanFail = context.targetIsDown() && !context.members().isEmpty();
+    if (hasOneReplica && followsFromSpec && !anotherCanFail) {
+      return Loss.RECORDS;
+    }
+    List<String> pods = new ArrayList<>(departing(context, namespace));
+    of(context, namespace)
+        .ifPresent(holders -> pods.removeIf(pod -> holders.isBackWithRecords(pod, namespace)));
+    return Loss.onlyOn(pods);
   }
 
-  /** Returns the holders that still have their stored records, whether or not their server runs. */
+  private boolean isBackWithRecords(String pod, String namespace) {
+    return !context.targets().contains(pod)
+        && context.isServing(pod)
+        && intact().contains(pod)
+        && findsOldFiles(pod, namespace).is(true);
+  }
+
+  /**
+   * Returns whether the history proves that every record of a namespace has a copy outside these
+   * pods and the other {@link #departing} pods.
+   */
+  private static boolean haveCopiesElsewhere(
+      SafetyContext context, List<String> pods, String namespace) {
+    List<String> away = departing(context.evicting(pods), namespace);
+    return beforeDisruption(context, namespace)
+        .filter(holders -> !holders.couldHoldAllCopies(away, namespace))
+        .isPresent();
+  }
+
+  /**
+   * Returns the test whether a pod that is down may hold the only copy of a record of a namespace.
+   */
+  public static BiPredicate<String, String> mayHoldOnlyCopy(SafetyContext context) {
+    // If a holder is down, it is among the departing pods already.
+    return (pod, namespace) ->
+        !context.neverFormed()
+            && !haveCopiesElsewhere(
+                context,
+                departing(context, namespace).isEmpty() ? List.of(pod) : List.of(),
+                namespace);
+  }
+
+  /** Returns whether the status may advise deleting the PVCs of these pods without a warning. */
+  public static boolean haveCopiesElsewhere(SafetyContext context, List<String> pods) {
+    List<String> away = new ArrayList<>(pods);
+    NodeOutage.of(context.observed()).forEach(outage -> away.add(outage.pod().name()));
+    return ServerConfig.namespaceNames(context.spec()).stream()
+        .allMatch(name -> haveCopiesElsewhere(context, away, name));
+  }
+
+  /**
+   * Returns the holders that still have their stored records, whether or not their server runs.
+   * That includes a member that a scale-down has just removed, because its PVCs stay until the
+   * other nodes have copied its records.
+   */
   public List<String> intact() {
     return pods().stream().filter(pod -> runsUnchanged(pod) || !hasLostRecords(pod)).toList();
+  }
+
+  /**
+   * Returns the stopped holders that may have lost their records of a namespace. In doubt, a pod is
+   * both listed here and {@link #intact}: the status reports the loss, but the cluster still waits
+   * for the pod.
+   *
+   * @param refill the latest refill. It does not count if the other nodes had first restored the
+   *     replication factor
+   */
+  public List<String> emptied(String namespace, Optional<Refill> refill) {
+    // Hibernation starts only if every namespace survives it or its loss is accepted.
+    boolean hibernates = context.operatorState().hibernation().isPresent();
+    Optional<Refill> early =
+        refill.filter(
+            one -> !one.plan().awaitsMigrations() || one.peers().size() < replicas(namespace));
+    return pods().stream()
+        .filter(this::hasStopped)
+        .filter(
+            pod ->
+                !(hibernates || findsOldFiles(pod, namespace).is(true))
+                    || hasLostPvc(pod, namespace)
+                    || MissingDataFiles.waiting(snapshot, context.observed()).contains(pod)
+                    || wasRemoved(pod)
+                    || early.filter(one -> wasEmptiedBy(one, pod)).isPresent())
+        .toList();
   }
 
   /** Returns the holders whose records a cluster of these pods lacks. */
@@ -243,20 +337,24 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
         && !snapshot.storage().isEmptied(pod);
   }
 
+  /** The cluster still needs the protected records of a pod that has lost only its cache. */
   private boolean hasLostRecords(String pod) {
-    return Stream.concat(lostPvcs(pod), unusablePvcs(pod)).anyMatch(pvc -> holdsRecords(pvc, pod))
-        || wasRemoved(pod)
+    List<String> guarded = protectedNamespaces();
+    Collection<String> needed = guarded.isEmpty() ? storedReplicas().keySet() : guarded;
+    return Stream.concat(lostPvcs(pod), unusablePvcs(pod)).anyMatch(pvc -> stores(pvc, pod, needed))
+        || removal(pod).filter(entry -> !entry.wasReady()).isPresent()
         || wasEmptied(pod)
-        || storedReplicas().keySet().stream().anyMatch(name -> findsOldFiles(pod, name).is(false));
+        || needed.stream().anyMatch(name -> findsOldFiles(pod, name).is(false));
   }
 
-  /** Returns whether the PVC stores Aerospike records, and not only logs or the work directory. */
-  private boolean holdsRecords(String pvc, String pod) {
+  /** Returns whether the PVC has a data file or a device of one of these namespaces. */
+  private boolean stores(String pvc, String pod, Collection<String> namespaces) {
     return context
         .observed()
         .resource()
         .desiredAndAppliedSpecs()
         .flatMap(spec -> NamespaceStorage.of(spec, context.observed().names()))
+        .filter(namespace -> namespaces.contains(namespace.name()))
         .flatMap(namespace -> namespace.files().stream())
         .anyMatch(file -> ObjectNames.pvc(file.volume(), pod).name().equals(pvc));
   }
@@ -340,11 +438,17 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
         .filter(pod -> pod.uid().equals(snapshot.pods().get(name)) && !pod.terminating());
   }
 
-  /** Returns whether a PVC of the pod was deleted, and no new PVC has got its volume back. */
-  public boolean hasLostPvc(String pod) {
-    return lostPvcs(pod).findAny().isPresent();
+  /**
+   * Returns whether the pod has lost a PVC that matters to this namespace. The PVC of any protected
+   * namespace does, because the cluster no longer waits for a pod that has lost such a PVC.
+   */
+  private boolean hasLostPvc(String pod, String namespace) {
+    return lostPvcs(pod)
+        .anyMatch(
+            pvc -> stores(pvc, pod, List.of(namespace)) || stores(pvc, pod, protectedNamespaces()));
   }
 
+  /** Returns the PVCs that were deleted or emptied, unless a new PVC has got the volume back. */
   private Stream<String> lostPvcs(String pod) {
     return snapshot.storage().pvcs().entrySet().stream()
         .filter(pvc -> pvc.getKey().endsWith("-" + pod))
@@ -386,12 +490,15 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
 
   /** Returns whether a scale-down has removed the pod. */
   public boolean wasRemoved(String pod) {
+    return removal(pod).isPresent();
+  }
+
+  private Optional<Disruption> removal(String pod) {
     return context
         .operatorState()
         .journal()
         .scaleDown()
-        .filter(removal -> removal.pods().containsKey(pod))
-        .isPresent();
+        .filter(entry -> entry.pods().containsKey(pod));
   }
 
   private boolean wasEmptied(String pod) {
@@ -404,7 +511,7 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
   }
 
   /** Returns whether this refill has emptied the pod since the snapshot. */
-  public boolean wasEmptiedBy(Refill refill, String pod) {
+  private boolean wasEmptiedBy(Refill refill, String pod) {
     // A broken pod may have been recreated before its refill.
     boolean isOfPod =
         refill.previous().equals(snapshot.pods().get(pod))

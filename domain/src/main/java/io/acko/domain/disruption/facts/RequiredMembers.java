@@ -7,6 +7,9 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.ReplicatedStorage;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -33,16 +36,7 @@ public record RequiredMembers(List<String> pods, int count) {
     if (latest.isEmpty()) {
       return withoutHistory(context);
     }
-    // If all pods that last held the records have lost their storage, use the pods of the last
-    // stable cluster. Their older copies are the best that remain.
-    RecordHolders holders =
-        context
-            .operatorState()
-            .disruption()
-            .lastStable()
-            .filter(_ -> latest.get().intact().isEmpty())
-            .map(stable -> new RecordHolders(context, stable))
-            .orElse(latest.get());
+    RecordHolders holders = latest.get();
     return holders.protectedReplicas().flatMap(replicas -> of(holders, replicas));
   }
 
@@ -53,17 +47,25 @@ public record RequiredMembers(List<String> pods, int count) {
    */
   private static Optional<RequiredMembers> of(RecordHolders holders, int replicas) {
     List<String> intact = holders.intact();
+    if (holders.couldHoldAllCopies(holders.without(intact), replicas)) {
+      // Some records have lost all current copies. Their older copies are the best that remain.
+      List<String> all =
+          Stream.concat(intact.stream(), holders.withOlderCopies()).sorted().toList();
+      return among(all, all.size());
+    }
     List<String> sources = holders.snapshot().sources();
     if (sources.isEmpty()) {
       return among(intact, holders.pods().size() - (replicas - 1));
     }
     ObservedCluster observed = holders.context().observed();
+    List<String> waiting = MissingDataFiles.waiting(holders.snapshot(), observed);
     List<String> group =
         Stream.of(
                 intact.stream().filter(sources::contains).toList(),
                 intact.stream()
                     .filter(pod -> sources.contains(pod) || isConnected(observed, pod))
                     .toList())
+            .filter(pods -> Collections.disjoint(pods, waiting))
             .filter(pods -> !holders.couldHoldAllCopies(holders.without(pods), replicas))
             .findFirst()
             .orElse(intact);
@@ -171,6 +173,31 @@ public record RequiredMembers(List<String> pods, int count) {
                         .filter(pod -> !pod.terminating() && !pod.server().isKnownToBeDown())
                         .isEmpty())
         .toList();
+  }
+
+  /** Returns the pods that have not found their data, and wait for the other pods. */
+  public List<String> withoutData(SafetyContext context) {
+    return RecordHolders.latest(context).stream()
+        .flatMap(
+            holders -> MissingDataFiles.waiting(holders.snapshot(), context.observed()).stream())
+        .filter(pods::contains)
+        .toList();
+  }
+
+  /**
+   * Returns whether the pods that a scale-down has just removed must return. They must if the other
+   * pods no longer have every record. During an outage, they also return if the user has reverted
+   * the scale-down.
+   */
+  public boolean dependOn(Collection<String> removed, SafetyContext context) {
+    ObservedCluster observed = context.observed();
+    List<String> others = new ArrayList<>(pods);
+    others.removeAll(withoutData(context));
+    boolean isOutage = !context.nodes().isEmpty() && FormedCluster.allOf(observed).isEmpty();
+    if (isOutage && observed.names().pods(context.spec()).containsAll(removed)) {
+      others.removeIf(pod -> !removed.contains(pod) && !isConnected(observed, pod));
+    }
+    return others.removeAll(removed) && !areAmong(others);
   }
 
   /** Returns whether enough of the pods are among these members. */

@@ -16,6 +16,7 @@ import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -98,6 +99,11 @@ public record SafetyContext(
     return known != null
         ? known
         : new PodClassifier(observed, operatorState.disruption(), topology).classify(pod);
+  }
+
+  /** Returns the last stable cluster; empty if the status records none. */
+  public Optional<StableClusterSnapshot> lastStable() {
+    return operatorState.disruption().lastStable();
   }
 
   /** Returns the pods that the effect stops. */

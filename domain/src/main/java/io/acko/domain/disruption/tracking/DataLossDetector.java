@@ -4,7 +4,6 @@ import io.acko.domain.disruption.checks.NodeLossChecks;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.FormedCluster;
-import io.acko.domain.disruption.facts.MissingDataFiles;
 import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
@@ -24,10 +23,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Detects that records may have been lost, which Community Edition does not report.
@@ -39,7 +36,7 @@ import java.util.TreeSet;
  *   <li>The storage of all replicas of a record is gone.
  *   <li>The cluster served clients while a record had no current, running copy, so the record may
  *       have been overwritten.
- *   <li>Servers were killed before they had flushed recent writes.
+ *   <li>Recent writes are lost, for example because servers were killed before they flushed them.
  * </ul>
  */
 public final class DataLossDetector {
@@ -123,7 +120,7 @@ public final class DataLossDetector {
    * report is then dropped. If the loss also has another cause, it is detected again.
    */
   private static boolean hasVolumeReturned(SafetyContext context, PossibleDataLoss loss) {
-    Optional<StableClusterSnapshot> stable = context.operatorState().disruption().lastStable();
+    Optional<StableClusterSnapshot> stable = context.lastStable();
     if (loss.kind() != PossibleDataLoss.Kind.STORAGE_LOST
         || stable.isEmpty()
         || loss.time().isBefore(stable.get().since())) {
@@ -136,15 +133,17 @@ public final class DataLossDetector {
             .noneMatch(name -> holders.couldHoldAllCopies(stillLost, name));
   }
 
-  /** Returns whether the loss is accepted. No consent covers the loss of an earlier incident. */
+  /**
+   * Returns whether the loss is accepted. No consent covers the loss of an earlier incident, or the
+   * writes that a crash has lost.
+   */
   private static boolean isAccepted(SafetyContext context, PossibleDataLoss loss) {
     boolean isOver =
-        context.operatorState().disruption().lastStable().stream()
-            .anyMatch(stable -> loss.time().isBefore(stable.since()));
+        context.lastStable().stream().anyMatch(stable -> loss.time().isBefore(stable.since()));
     return loss.namespaces().stream()
         .allMatch(
             name ->
-                isOver
+                (isOver || loss.kind() == PossibleDataLoss.Kind.RECENT_WRITES)
                     ? context.dataLossOverride().caches().contains(name)
                     : isAccepted(context, name, loss.pods(), loss.kind()));
   }
@@ -198,31 +197,13 @@ public final class DataLossDetector {
    */
   private static Optional<PossibleDataLoss> detect(
       SafetyContext context, StableClusterSnapshot stable, DisruptionState updated) {
-    List<String> namespaces = new ArrayList<>();
-    Set<String> pods = new TreeSet<>();
-    // Hibernation starts only if every namespace survives it or its loss is accepted.
-    boolean hibernates = context.operatorState().hibernation().isPresent();
+    SortedMap<String, List<String>> affected = new TreeMap<>();
     for (String name : stable.storage().replicas().keySet()) {
       RecordHolders holders =
           RecordHolders.of(context, name).orElse(new RecordHolders(context, stable));
-      List<String> stopped = holders.pods().stream().filter(holders::hasStopped).toList();
-      if (!holders.couldHoldAllCopies(stopped, name)) {
-        continue;
-      }
-      List<String> emptied =
-          stopped.stream()
-              .filter(
-                  pod ->
-                      !(hibernates || holders.findsOldFiles(pod, name).is(true))
-                          || holders.hasLostPvc(pod)
-                          || MissingDataFiles.waiting(holders.snapshot(), context.observed())
-                              .contains(pod)
-                          || holders.wasRemoved(pod)
-                          || wasEmptied(updated, holders, pod, holders.replicas(name)))
-              .toList();
+      List<String> emptied = holders.emptied(name, updated.refill());
       if (holders.couldHoldAllCopies(emptied, name)) {
-        namespaces.add(name);
-        pods.addAll(emptied);
+        affected.put(name, emptied);
       }
     }
     Instant time =
@@ -235,16 +216,12 @@ public final class DataLossDetector {
             .filter(
                 known -> stable.since().isBefore(known) || !stable.since().isBefore(context.now()))
             .orElse(context.now());
-    Optional<PossibleDataLoss> records =
-        namespaces.isEmpty()
-            ? Optional.empty()
-            : Optional.of(
-                new PossibleDataLoss(
-                    namespaces, List.copyOf(pods), time, PossibleDataLoss.Kind.STORAGE_LOST));
+    Optional<PossibleDataLoss> records = lossOf(affected, time, PossibleDataLoss.Kind.STORAGE_LOST);
     // An accepted loss, such as that of a cache, must not hide a loss in the other namespace.
     return records.stream().allMatch(loss -> isAccepted(context, loss))
         ? RecordHolders.latest(context)
-            .flatMap(latest -> overwritten(latest, time).or(() -> unflushedWrites(latest, time)))
+            .flatMap(
+                latest -> overwritten(latest, time).or(() -> recentWrites(latest, updated, time)))
             .or(() -> records)
         : records;
   }
@@ -269,26 +246,17 @@ public final class DataLossDetector {
                 .filter(cluster -> !Collections.disjoint(cluster.pods(), holders.intact()))
                 .count()
             > 1;
-    Set<String> namespaces = new TreeSet<>();
-    Set<String> pods = new TreeSet<>();
+    SortedMap<String, List<String>> affected = new TreeMap<>();
     for (String name : holders.storedReplicas().keySet()) {
       for (FormedCluster cluster : formedSince) {
         List<String> missed = missedBy(cluster, holders, holders.replicas(name));
         if ((isSplit || holders.couldHoldAllCopies(missed, name))
             && !isAccepted(context, name, missed, PossibleDataLoss.Kind.OVERWRITTEN)) {
-          namespaces.add(name);
-          pods.addAll(missed);
+          affected.computeIfAbsent(name, _ -> new ArrayList<>()).addAll(missed);
         }
       }
     }
-    return namespaces.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new PossibleDataLoss(
-                List.copyOf(namespaces),
-                List.copyOf(pods),
-                time,
-                PossibleDataLoss.Kind.OVERWRITTEN));
+    return lossOf(affected, time, PossibleDataLoss.Kind.OVERWRITTEN);
   }
 
   /**
@@ -340,11 +308,18 @@ public final class DataLossDetector {
   }
 
   /**
-   * Finds the namespaces that may have lost recent writes because servers were killed. A server
-   * acknowledges a write before it flushes the write to disk. A normal shutdown loses no writes,
-   * because the server flushes on SIGTERM (server 8.1.2).
+   * Finds the namespaces that may have lost recent writes. There are two causes (server 8.1.2):
+   *
+   * <ul>
+   *   <li>Servers were killed. A server acknowledges a write before it flushes the write to disk. A
+   *       normal shutdown loses no writes, because the server flushes on SIGTERM.
+   *   <li>A pod lost its storage while a restarted pod still lacked the writes of its absence. A
+   *       third node has these writes in a partial copy, but the servers can take the restarted
+   *       pod's copy for complete, and drop the partial one (partition_balance.c).
+   * </ul>
    */
-  private static Optional<PossibleDataLoss> unflushedWrites(RecordHolders holders, Instant time) {
+  private static Optional<PossibleDataLoss> recentWrites(
+      RecordHolders holders, DisruptionState updated, Instant time) {
     SafetyContext context = holders.context();
     StableClusterSnapshot snapshot = holders.snapshot();
     List<String> stopped = holders.pods().stream().filter(holders::hasStopped).toList();
@@ -356,30 +331,33 @@ public final class DataLossDetector {
             .map(ObservedPod::name)
             .toList();
     boolean allStopped = stopped.size() == snapshot.pods().size();
-    List<String> namespaces =
-        snapshot.storage().replicas().keySet().stream()
-            .filter(
-                name ->
-                    (allStopped && !killed.isEmpty()) || holders.couldHoldAllCopies(killed, name))
-            .filter(name -> !context.dataLossOverride().covers(name, Loss.onlyOn(killed)))
-            .toList();
-    if (namespaces.isEmpty()) {
-      return Optional.empty();
+    SortedMap<String, List<String>> affected = new TreeMap<>();
+    for (String name : snapshot.storage().replicas().keySet()) {
+      List<String> emptied = holders.emptied(name, updated.refill());
+      List<String> behind =
+          stopped.stream()
+              .filter(pod -> emptied.contains(pod) || context.node(pod).known().isPresent())
+              .toList();
+      if ((allStopped && !killed.isEmpty()) || holders.couldHoldAllCopies(killed, name)) {
+        affected.put(name, killed);
+      } else if (!emptied.isEmpty()
+          && !holders.couldHoldAllCopies(emptied, name)
+          && holders.couldHoldAllCopies(behind, name)
+          && context.operatorState().hibernation().isEmpty()) {
+        affected.put(name, behind);
+      }
     }
-    return Optional.of(
-        new PossibleDataLoss(namespaces, killed, time, PossibleDataLoss.Kind.RECENT_WRITES));
+    affected.keySet().removeAll(context.dataLossOverride().caches());
+    return lossOf(affected, time, PossibleDataLoss.Kind.RECENT_WRITES);
   }
 
-  /**
-   * Returns whether a refill has destroyed a replica on this pod. A refill does not count if the
-   * other nodes had first restored the replication factor.
-   */
-  private static boolean wasEmptied(
-      DisruptionState state, RecordHolders holders, String pod, int replicas) {
-    return state
-        .refill()
-        .filter(refill -> holders.wasEmptiedBy(refill, pod))
-        .filter(refill -> !refill.plan().awaitsMigrations() || refill.peers().size() < replicas)
-        .isPresent();
+  /** Returns one loss for the affected pods of each namespace; empty if no namespace is listed. */
+  private static Optional<PossibleDataLoss> lossOf(
+      SortedMap<String, List<String>> affected, Instant time, PossibleDataLoss.Kind kind) {
+    List<String> pods =
+        affected.values().stream().flatMap(List::stream).distinct().sorted().toList();
+    return affected.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new PossibleDataLoss(List.copyOf(affected.keySet()), pods, time, kind));
   }
 }

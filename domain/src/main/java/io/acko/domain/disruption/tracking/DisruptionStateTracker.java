@@ -4,6 +4,7 @@ import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.IncompleteReplicas;
 import io.acko.domain.disruption.checks.IneffectiveRestarts;
 import io.acko.domain.disruption.checks.NodeLossChecks;
+import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.facts.MissingDataFiles;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedCluster;
@@ -36,10 +37,11 @@ public final class DisruptionStateTracker {
             .withDisruption(
                 state -> state.withSnapshots(one -> MissingDataFiles.track(one, observed)));
     SafetyContext context =
-        SafetyContext.of(
-            observed,
-            stored.withJournal(journal -> DisruptionProgress.update(journal, observed)),
-            time.truncatedTo(ChronoUnit.MILLIS));
+        withoutHarmfulScaleDown(
+            SafetyContext.of(
+                observed,
+                stored.withJournal(journal -> DisruptionProgress.update(journal, observed)),
+                time.truncatedTo(ChronoUnit.MILLIS)));
     PersistedOperatorState updated =
         stored
             .withDisruption(state -> IneffectiveRestarts.track(state, context))
@@ -51,6 +53,26 @@ public final class DisruptionStateTracker {
     return updated
         .withPossibleDataLoss(DataLossDetector.track(context, updated.disruption()))
         .withSizeIncreaseTime(SizeFlapping.track(context, updated));
+  }
+
+  /**
+   * If a pod loses its storage while the nodes copy the records of a removed pod, the PVCs of the
+   * removed pod may have the last copies. The scale-down then leaves the journal, so the operator
+   * restores the pod like any other missing member. It removes the pod again once the cluster is
+   * stable.
+   */
+  private static SafetyContext withoutHarmfulScaleDown(SafetyContext context) {
+    PersistedOperatorState state = context.operatorState();
+    return state
+        .journal()
+        .scaleDown()
+        .filter(
+            removal ->
+                MinClusterSize.of(context).required().stream()
+                    .anyMatch(required -> required.dependOn(removal.pods().keySet(), context)))
+        .map(removal -> state.withJournal(journal -> journal.without(removal::equals)))
+        .map(without -> SafetyContext.of(context.observed(), without, context.now()))
+        .orElse(context);
   }
 
   private static DisruptionState trackMembership(DisruptionState state, SafetyContext context) {

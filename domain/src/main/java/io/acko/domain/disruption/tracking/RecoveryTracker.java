@@ -5,12 +5,15 @@ import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RequiredMembers;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.StableClusterSnapshot;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Tracks which pods hold the stored records (the {@link RecordHolders}) while the cluster is not
@@ -62,35 +65,68 @@ final class RecoveryTracker {
    * moved to it.
    *
    * <p>Each of the earlier holders may have the only copy of some records. That is so if one node
-   * ran alone, or if as many pods as there are replicas have lost their storage. These holders then
-   * become the sources, and the emptied pods count as new holders.
+   * ran alone, or if lost storage has left some records with one replica. These holders then become
+   * the sources, and the emptied pods count as new holders. While every record still has a copy,
+   * that is recorded only once an emptied pod has rejoined.
    */
   private static Optional<StableClusterSnapshot> withJoinedPods(
       RecordHolders holders, List<FormedCluster> clusters) {
     StableClusterSnapshot before = holders.snapshot();
     List<String> all = holders.pods();
     List<String> intact = holders.intact();
+    List<String> emptied = all.stream().filter(pod -> !intact.contains(pod)).toList();
+    boolean isRefilling =
+        clusters.stream().anyMatch(cluster -> !Collections.disjoint(cluster.pods(), emptied));
     boolean hasSingleCopies =
         all.size() == 1
-            || (intact.size() < all.size()
+            || (!emptied.isEmpty()
                 && holders
                     .protectedReplicas()
-                    .filter(replicas -> holders.couldHoldAllCopies(holders.without(all), replicas))
+                    .map(replicas -> isRefilling ? replicas - 1 : replicas)
+                    .filter(count -> holders.couldHoldAllCopies(emptied, count))
                     .isPresent());
     List<String> known = hasSingleCopies ? intact : all;
-    List<String> joined =
+    List<String> seen =
         clusters.stream()
             .map(FormedCluster::pods)
             .filter(pods -> !Collections.disjoint(pods, known))
             .flatMap(List::stream)
             .filter(pod -> !known.contains(pod))
             .toList();
+    List<String> joined = Stream.concat(seen.stream(), joinedUnseen(holders)).distinct().toList();
     if (joined.isEmpty()) {
       return Optional.empty();
     }
     StableClusterSnapshot added = snapshot(holders.context(), before.clusterKey(), joined);
-    return Optional.of(
-        hasSingleCopies ? before.copiedFrom(intact, added) : before.withMembersOf(added));
+    // The emptied holders stay listed until a cluster has formed, so that their loss is reported.
+    boolean startsCopy = hasSingleCopies && (emptied.isEmpty() || !seen.isEmpty());
+    return Optional.of(startsCopy ? before.copiedFrom(intact, added) : before.withMembersOf(added));
+  }
+
+  /**
+   * Returns the pods that may have joined and stopped again between two observations. For a few
+   * seconds, the other nodes still count such a pod as a member. If all holders have stopped too,
+   * any server that is being stopped may have been a member.
+   */
+  private static Stream<String> joinedUnseen(RecordHolders holders) {
+    SafetyContext context = holders.context();
+    List<ObservedPod> others =
+        context.observed().pods().stream()
+            .filter(pod -> !holders.pods().contains(pod.name()))
+            .toList();
+    long explained =
+        holders.pods().size() + others.stream().filter(ObservedPod::isServerStarted).count();
+    boolean countsMore =
+        FormedCluster.allOf(context.observed()).stream()
+            .flatMap(cluster -> cluster.nodes().values().stream())
+            .anyMatch(node -> node.membership().size().map(size -> size > explained).is(true));
+    boolean allStopped = holders.pods().stream().allMatch(holders::hasStopped);
+    return others.stream()
+        .filter(pod -> pod.server() != ServerContainerState.ABSENT && !pod.isServerStarted())
+        .filter(
+            pod ->
+                countsMore || (allStopped && pod.terminating() && !pod.server().isKnownToBeDown()))
+        .map(ObservedPod::name);
   }
 
   /**

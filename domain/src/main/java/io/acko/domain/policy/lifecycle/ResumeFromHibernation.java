@@ -6,6 +6,7 @@ import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.StartFailures;
@@ -68,15 +69,23 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   private boolean mayLose(List<String> missing) {
-    return context.safety().acceptsInAllNamespaces(Loss.onlyOn(withoutServer(missing)));
+    return context.safety().acceptsInAllNamespaces(Loss.onlyOn(givenUp(missing)));
   }
 
   /**
    * Returns the pods whose records a resume would give up. While one pod is down, the other servers
-   * form no cluster, so they are missing too. They respond, however, and keep their records.
+   * form no cluster, so they are missing too. They respond, however, or are still starting, and
+   * keep their records.
    */
-  private List<String> withoutServer(List<String> missing) {
-    return missing.stream().filter(pod -> context.observed().node(pod).known().isEmpty()).toList();
+  private List<String> givenUp(List<String> missing) {
+    ObservedCluster observed = context.observed();
+    return missing.stream()
+        .filter(pod -> !isStarting(pod))
+        .filter(
+            pod ->
+                observed.node(pod).known().isEmpty()
+                    || observed.pod(pod).filter(ObservedPod::isFailing).isPresent())
+        .toList();
   }
 
   private boolean isStarting(String name) {
@@ -148,11 +157,11 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
       return repair;
     }
     return repair
-        + ", or resume without its records"
-        + MinClusterSize.outageWithout(context.safety(), withoutServer(missing))
+        + ", or resume without the records of "
+        + String.join(", ", givenUp(missing))
+        + MinClusterSize.outageWithout(context.safety(), givenUp(missing))
         + "; "
-        + override.hint(
-            ServerConfig.namespaceNames(context.spec()), Loss.onlyOn(withoutServer(missing)));
+        + override.hint(ServerConfig.namespaceNames(context.spec()), Loss.onlyOn(givenUp(missing)));
   }
 
   /**

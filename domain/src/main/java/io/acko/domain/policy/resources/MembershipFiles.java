@@ -51,7 +51,7 @@ final class MembershipFiles {
       boolean isDefault =
           minimum.equals(MinClusterSize.NONE)
               && ServerConfig.minClusterSize(context.spec()).isEmpty();
-      return membersForNewPods().overlaidBy(isDefault ? JsonObject.EMPTY : size);
+      return withoutRequirement(rack).overlaidBy(isDefault ? JsonObject.EMPTY : size);
     }
     RequiredMembers required = minimum.required().get();
     return context
@@ -59,7 +59,12 @@ final class MembershipFiles {
         .map(configMap -> in(configMap.body().map("data")).without(StartupFiles.MEMBERS_HAVE_DATA))
         .filter(present -> stillServes(present, required))
         .orElseGet(() -> size.overlaidBy(requirement(required)))
-        .overlaidBy(requiredPaths(rack));
+        .overlaidBy(
+            requiredPaths(
+                rack,
+                RecordHolders.latest(context.safety())
+                    .map(RecordHolders::protectedNamespaces)
+                    .orElse(List.of())));
   }
 
   private JsonObject requirement(RequiredMembers required) {
@@ -68,10 +73,11 @@ final class MembershipFiles {
   }
 
   /** Without a history, it is unknown whether a server has ever created its files on a PVC. */
-  private JsonObject requiredPaths(int rack) {
-    ClusterSpec applied = context.resource().appliedSpec().orElse(context.spec());
+  private JsonObject requiredPaths(int rack, List<String> namespaces) {
     String paths =
-        ReplicatedStorage.requiredPaths(applied, context.spec(), rack, context.names()).stream()
+        ReplicatedStorage.requiredPaths(
+                appliedSpec(), context.spec(), rack, context.names(), namespaces)
+            .stream()
             .map(path -> path + "\n")
             .collect(Collectors.joining());
     return paths.isEmpty() || RecordHolders.latest(context.safety()).isEmpty()
@@ -100,17 +106,45 @@ final class MembershipFiles {
   }
 
   /**
-   * Returns the entry that makes an added pod wait until it reaches one existing member. A new
-   * Aerospike node that reached no member would form a cluster of its own and accept writes.
+   * Returns the entries for a cluster without a calculated minimum. They have two purposes:
+   *
+   * <ul>
+   *   <li>An added pod waits until it reaches one existing member. A new Aerospike node that
+   *       reached no member would form a cluster of its own and accept writes.
+   *   <li>A member reports that its data files are missing, although it waits for no other pod.
+   * </ul>
    */
-  private JsonObject membersForNewPods() {
+  private JsonObject withoutRequirement(int rack) {
     List<String> members =
         context.operatorState().disruption().lastStable().stream()
             .flatMap(stable -> stable.pods().keySet().stream())
             .filter(ConfigMapSteps.existingPods(context)::contains)
             .toList();
     boolean addsPods = !members.containsAll(lastPodOfEachRack());
-    return addsPods && mayHoldData(members) ? members(members) : JsonObject.EMPTY;
+    JsonObject paths =
+        context.names().defaults().protectsStoredRecords()
+            ? requiredPaths(rack, keptNamespaces())
+            : JsonObject.EMPTY;
+    boolean listsMembers =
+        addsPods
+            ? mayHoldData(members)
+            : !paths.isEmpty() && members.containsAll(ConfigMapSteps.existingPods(context));
+    return listsMembers ? members(members).overlaidBy(paths) : JsonObject.EMPTY;
+  }
+
+  /** Returns the namespaces that are not caches, and whose records the spec keeps in a restart. */
+  private List<String> keptNamespaces() {
+    return ServerConfig.namespaceNames(context.spec()).stream()
+        .filter(name -> !context.spec().lifecycle().cacheNamespaces().contains(name))
+        .filter(
+            name ->
+                RecordHolders.lossBySpec(appliedSpec(), context.spec(), context.names(), name)
+                    .isEmpty())
+        .toList();
+  }
+
+  private ClusterSpec appliedSpec() {
+    return context.resource().appliedSpec().orElse(context.spec());
   }
 
   private List<String> lastPodOfEachRack() {

@@ -80,7 +80,8 @@ public final class RepairPolicy {
     for (RemovedMembers removed : RemovedMembers.of(source.observed())) {
       Optional<RackStatefulSet> set = source.topology().forRack(removed.rack());
       if (set.isPresent() && !reverts(accepted, removed)) {
-        steps.add(set.get().scaleTo(set.get().retainedReplicas(), "it was scaled down manually"));
+        steps.add(
+            set.get().scaleTo(set.get().retainedReplicas(), "its removed pods may hold records"));
         continue;
       }
       Rack rack = source.resource().rack(removed.rack());

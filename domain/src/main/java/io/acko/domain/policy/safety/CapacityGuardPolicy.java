@@ -23,7 +23,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Makes a spec wait if its storage sizes or limits leave too little room for the existing records.
@@ -88,7 +87,8 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
   private static PolicyResult withoutUsage(ReconcileContext context, String why) {
     List<Usage> tightened = tightenedLimits(context);
     DataLossOverride consent = DataLossOverride.of(context.resource());
-    List<String> evicting = namespaces(tightened.stream().filter(Usage::evicts));
+    List<String> evicting =
+        tightened.stream().filter(Usage::evicts).map(Usage::namespace).limit(1).toList();
     if (!evicting.isEmpty()) {
       return PolicyResult.waitFor(
           Reason.SPEC_WOULD_LOSE_DATA,
@@ -109,7 +109,7 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
                     first.namespace(),
                     first.limit().setting(),
                     why,
-                    consent.hint(namespaces(tightened.stream()), Loss.STOPPED_WRITES)),
+                    consent.hint(List.of(first.namespace()), Loss.STOPPED_WRITES)),
         RECHECK);
   }
 
@@ -152,10 +152,6 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
     return RoomReduction.since(inEffect(context), context).stream()
         .filter(usage -> !emptied.contains(usage.namespace()))
         .toList();
-  }
-
-  private static List<String> namespaces(Stream<Usage> limits) {
-    return limits.map(Usage::namespace).distinct().toList();
   }
 
   private static ClusterSpec inEffect(ReconcileContext context) {

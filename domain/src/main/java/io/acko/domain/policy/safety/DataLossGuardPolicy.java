@@ -3,6 +3,7 @@ package io.acko.domain.policy.safety;
 import io.acko.domain.api.Provisional;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
+import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.policy.PolicyResult;
@@ -57,7 +58,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
    * each pod that it restarts, because a pod that a drain or a user recreates keeps its files.
    */
   private static Optional<PolicyResult> reverted(ReconcileContext context) {
-    return RevertedStorage.find(context.observed(), context.operatorState().disruption())
+    return RevertedStorage.find(context.observed(), RecordHolders.mayHoldOnlyCopy(context.safety()))
         .flatMap(
             one -> unlessOverridden(context, Stream.of(one.namespace()), one.problem()).stream())
         .findFirst();
@@ -66,16 +67,14 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
   private static Optional<PolicyResult> unlessOverridden(
       ReconcileContext context, Stream<String> namespaces, String why) {
     DataLossOverride consent = DataLossOverride.of(context.resource());
-    List<String> names =
-        namespaces.filter(name -> !consent.covers(name, Loss.RECORDS)).distinct().toList();
-    if (names.isEmpty()) {
-      return Optional.empty();
-    }
-
-    String what = "The spec is not applied: namespace " + names.getFirst() + " " + why + " or, ";
-    return Optional.of(
-        PolicyResult.waitFor(
-            Reason.SPEC_WOULD_LOSE_DATA, what + consent.hint(names, Loss.RECORDS)));
+    return namespaces
+        .filter(name -> !consent.covers(name, Loss.RECORDS))
+        .findFirst()
+        .map(
+            name ->
+                "The spec is not applied: namespace %s %s or, %s"
+                    .formatted(name, why, consent.hint(List.of(name), Loss.RECORDS)))
+        .map(message -> PolicyResult.waitFor(Reason.SPEC_WOULD_LOSE_DATA, message));
   }
 
   /** Returns the non-empty namespaces that are in a ConfigMap but not in the spec. */

@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.RevertedStorage;
@@ -49,7 +50,9 @@ final class AcceptedSpecTracker {
     // The last condition prevents a return to the applied spec if that would truncate or drop data
     // files that now hold records.
     return (isUnwritten(accepted, applied) || failsOnPod(accepted, applied))
-        && RevertedStorage.find(applied, input.operatorState().disruption()).findAny().isEmpty();
+        && RevertedStorage.find(applied, RecordHolders.mayHoldOnlyCopy(input.safety()))
+            .findAny()
+            .isEmpty();
   }
 
   /**

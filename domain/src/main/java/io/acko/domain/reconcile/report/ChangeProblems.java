@@ -8,6 +8,7 @@ import io.acko.domain.disruption.checks.FailedSafetyCheck;
 import io.acko.domain.disruption.checks.LostPodChecks;
 import io.acko.domain.disruption.checks.SafetyResult;
 import io.acko.domain.disruption.facts.LostPods;
+import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Failure;
@@ -77,7 +78,9 @@ final class ChangeProblems {
       if (DisruptionGuard.check(context, LostPodChecks.request(outage))
           instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> blockers)) {
         String pod = outage.pod().name();
-        Problem node = outage.problem(input.observed());
+        Problem node =
+            outage.problem(
+                input.observed(), RecordHolders.haveCopiesElsewhere(context, List.of(pod)));
         String message =
             "Replacement of %s is waiting: %s. %s"
                 .formatted(pod, blockers.getFirst().message(), Problem.describe(List.of(node)));

@@ -1,7 +1,9 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RevertedLimit;
+import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -96,7 +98,12 @@ record ClusterHealth(
     return new ClusterHealth(
         isHibernated(observed) ? 0 : spec.size(),
         (int) serving.stream().filter(ObservedPod::ready).count(),
-        new PendingPods(observed).problems(now),
+        new PendingPods(observed)
+            .problems(
+                now,
+                pod ->
+                    RecordHolders.haveCopiesElsewhere(
+                        SafetyContext.of(observed, observed.storedState(), now), List.of(pod))),
         revisions.outdated().keySet().stream().filter(pod -> !dynamic.contains(pod)).toList(),
         dynamic,
         revisions.pending(),

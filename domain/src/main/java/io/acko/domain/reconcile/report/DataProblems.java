@@ -77,7 +77,7 @@ final class DataProblems {
       return new Problem(
           Reason.RECENT_WRITES_MAY_BE_LOST,
           namespaces,
-          "Recent writes to namespace %s may be lost: %s crashed, were killed or lost power together"
+          "Recent writes to namespace %s may be lost: %s failed together, or before the cluster had recovered"
               .formatted(namespaces, pods));
     }
     DisruptionState state = input.operatorState().disruption();

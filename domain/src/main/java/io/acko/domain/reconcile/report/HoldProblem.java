@@ -3,8 +3,8 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.disruption.facts.AbsentMembers;
 import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
+import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
-import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
@@ -136,7 +136,7 @@ final class HoldProblem {
       ways.add("raise spec.size to " + size + ", which makes room for the copy");
     }
     if (ClusterPvcs.of(observed).all().stream().anyMatch(pvc -> absent.contains(pvc.pod()))
-        && NodeOutage.othersHoldRecordsOf(observed, absent)) {
+        && RecordHolders.haveCopiesElsewhere(input.safety(), absent)) {
       ways.add("if the volume of " + pods + " is permanently lost, delete its PVCs and the pod");
     }
     return String.join("; or ", ways);

@@ -2,7 +2,6 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.MinClusterSize;
-import io.acko.domain.disruption.facts.MissingDataFiles;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RequiredMembers;
 import io.acko.domain.disruption.facts.SafetyContext;
@@ -15,6 +14,7 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -59,11 +59,7 @@ final class IncompleteClusterProblem {
                   "check the network and DNS between the pods"))
           : Optional.empty();
     }
-    List<String> emptied =
-        RecordHolders.latest(context).stream()
-            .flatMap(holders -> MissingDataFiles.waiting(holders.snapshot(), observed).stream())
-            .filter(required.pods()::contains)
-            .toList();
+    List<String> emptied = required.withoutData(context);
     if (!emptied.isEmpty() && (!nodes.isEmpty() || observed.servers().isEmpty())) {
       return Optional.of(missingData(observed, emptied, required));
     }
@@ -75,7 +71,7 @@ final class IncompleteClusterProblem {
     return Optional.of(
         problem(
             observed,
-            waitingFor(observed, cause(context, minimum), required),
+            waitingFor(context, cause(context, minimum), required),
             "bring the missing pods back. Only if a volume is permanently lost, give up its records by deleting its PVC and its pod"));
   }
 
@@ -134,10 +130,12 @@ final class IncompleteClusterProblem {
         : "some records may be stored only on the PVCs of pods that are not running";
   }
 
-  private static String waitingFor(
-      ObservedCluster observed, String cause, RequiredMembers required) {
-    List<String> absent = required.absent(observed);
+  private static String waitingFor(SafetyContext context, String cause, RequiredMembers required) {
+    ObservedCluster observed = context.observed();
+    List<String> absent = new ArrayList<>(required.absent(observed));
     int needed = required.count() - (required.pods().size() - absent.size());
+    // The user cannot bring back a pod that a scale-down has removed.
+    RecordHolders.latest(context).ifPresent(holders -> absent.removeIf(holders::wasRemoved));
     List<String> heldBack = heldBack(observed, required);
     return "The cluster refuses clients, because %s. It waits for %s%s%s"
         .formatted(

@@ -4,11 +4,11 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -40,7 +40,11 @@ public final class ReplicatedStorage {
    * desired}. A file that the change only adds is left out, because no pod needs to have it yet.
    */
   public static SortedSet<String> requiredPaths(
-      ClusterSpec applied, ClusterSpec desired, int rackId, ObjectNames names) {
+      ClusterSpec applied,
+      ClusterSpec desired,
+      int rackId,
+      ObjectNames names,
+      Collection<String> namespaces) {
     NavigableSet<String> paths = new TreeSet<>();
     Optional<Rack> rack = desired.rack(rackId).or(() -> applied.rack(rackId));
     if (rack.isEmpty()) {
@@ -48,12 +52,11 @@ public final class ReplicatedStorage {
     }
     Rack before = applied.rackOr(rack.get());
     Rack after = rack.get();
-    Set<String> replicated = factors(desired, names).keySet();
     List<NamespaceStorage> stored = NamespaceStorage.of(applied, before, names);
     for (NamespaceStorage next : NamespaceStorage.of(desired, after, names)) {
       Optional<NamespaceStorage> old =
           NamespaceStorage.named(stored, next.name())
-              .filter(one -> replicated.contains(one.name()) && one.lossOnRestart().isEmpty());
+              .filter(one -> namespaces.contains(one.name()) && one.lossOnRestart().isEmpty());
       if (old.isEmpty()) {
         continue;
       }

@@ -12,10 +12,10 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedRacks;
-import io.acko.domain.status.DisruptionState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -33,16 +33,22 @@ public record RevertedStorage(String namespace, String problem) {
 
   /**
    * Returns the namespaces that would lose records if the spec were written to a rack's ConfigMap.
+   *
+   * @param mayHoldOnlyCopy tests a pod that is down, and a namespace
    */
-  public static Stream<RevertedStorage> find(ObservedCluster observed, DisruptionState state) {
+  public static Stream<RevertedStorage> find(
+      ObservedCluster observed, BiPredicate<String, String> mayHoldOnlyCopy) {
     ClusterSpec spec = observed.spec();
     ClusterSpec applied = observed.resource().appliedSpec().orElse(spec);
     return RemovedRacks.withDesired(observed).stream()
-        .flatMap(rack -> inRack(observed, state, applied, rack));
+        .flatMap(rack -> inRack(observed, mayHoldOnlyCopy, applied, rack));
   }
 
   private static Stream<RevertedStorage> inRack(
-      ObservedCluster observed, DisruptionState state, ClusterSpec applied, Rack rack) {
+      ObservedCluster observed,
+      BiPredicate<String, String> mayHoldOnlyCopy,
+      ClusterSpec applied,
+      Rack rack) {
     ClusterSpec spec = observed.spec();
     Rack before = applied.rackOr(rack);
     List<String> validated =
@@ -64,7 +70,7 @@ public record RevertedStorage(String namespace, String problem) {
         NamespaceStorage.inConfigMap(observed, rack.id(), applied.storageOf(before)).stream()
             .filter(written -> written.name().equals(desired.name()))
             .filter(written -> !written.filesReadBy(desired).isEmpty())
-            .flatMap(written -> problem(observed, state, pod, written, desired).stream())
+            .flatMap(written -> problem(observed, mayHoldOnlyCopy, pod, written, desired).stream())
             .forEach(problem -> reverted.add(new RevertedStorage(desired.name(), problem + other)));
       }
     }
@@ -80,7 +86,7 @@ public record RevertedStorage(String namespace, String problem) {
    */
   private static Optional<String> problem(
       ObservedCluster observed,
-      DisruptionState state,
+      BiPredicate<String, String> mayHoldOnlyCopy,
       String pod,
       NamespaceStorage written,
       NamespaceStorage desired) {
@@ -90,7 +96,7 @@ public record RevertedStorage(String namespace, String problem) {
     // revert may be the fix, and is allowed unless the pod may hold a record's only replica.
     boolean down = isDown(observed, pod);
     if (reported.isEmpty()
-        && (node.isPresent() || (down && !mayHoldOnlyReplica(observed, state, desired.name())))) {
+        && (node.isPresent() || (down && !mayHoldOnlyCopy.test(pod, desired.name())))) {
       return Optional.empty();
     }
     long size =
@@ -117,18 +123,5 @@ public record RevertedStorage(String namespace, String problem) {
     return pod.isEmpty()
         || pod.get().server() == ServerContainerState.ABSENT
         || pod.get().containers().problem().isPresent();
-  }
-
-  /**
-   * Returns whether a pod that is down may hold the only replica of some records. That pod, or an
-   * earlier pod of its name, may have written them to the larger storage.
-   */
-  private static boolean mayHoldOnlyReplica(
-      ObservedCluster observed, DisruptionState state, String namespace) {
-    return state
-        .lastStable()
-        .map(stable -> stable.storage().replicas().get(namespace))
-        .map(replicas -> replicas <= Math.max(1, state.lostNodes().size()))
-        .orElseGet(() -> observed.resource().appliedSpec().isPresent());
   }
 }

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -120,12 +121,17 @@ public final class PendingPods {
 
   /** Returns the known cause for each pod. A pod that is starting normally is left out. */
   public List<Problem> problems(Instant now) {
+    return problems(now, _ -> false);
+  }
+
+  /** Like {@link #problems(Instant)}, given the pods whose records also exist on other pods. */
+  public List<Problem> problems(Instant now, Predicate<String> hasCopiesElsewhere) {
     List<Problem> all = new ArrayList<>();
     for (ObservedPod pod : observed.pods()) {
       // A failed Kubernetes node is reported first, because it makes the messages of the kubelet
       // and the scheduler outdated.
       NodeOutage.of(observed, pod)
-          .map(outage -> outage.problem(observed))
+          .map(outage -> outage.problem(observed, hasCopiesElsewhere.test(pod.name())))
           .or(
               () ->
                   unreadNode(pod)

@@ -254,6 +254,19 @@ class HibernationPolicyTest {
   }
 
   @Test
+  void offerDoesNotGiveUpAPodThatIsStillLoadingItsRecords() {
+    TestCluster cluster = woken(sleeping(3));
+    cluster.pod("demo-0-1").down("CrashLoopBackOff").unreachable();
+    cluster.pod("demo-0-2").server(ServerContainerState.RUNNING).unreachable();
+
+    cluster.reconcile();
+    cluster.reconcile();
+
+    assertThat(cluster.status().toString())
+        .contains("without the records of demo-0-1 ", "allow-data-loss=test:demo-0-1@");
+  }
+
+  @Test
   void overrideResumesWithoutFailedPod() {
     TestCluster cluster = woken(sleeping(3));
     cluster.pod("demo-0-1").down("CrashLoopBackOff").unreachable();

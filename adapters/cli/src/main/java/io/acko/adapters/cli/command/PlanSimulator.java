@@ -37,7 +37,7 @@ public interface PlanSimulator {
     /**
      * Applies a spec and runs the operator until it finishes or makes no more progress.
      *
-     * @param allowedLosses the namespaces in which the user accepts data loss for this change
+     * @param allowedLosses the entries of the allow-data-loss annotation for this change
      */
     SimulatedChange apply(ClusterSpec desired, List<String> allowedLosses);
   }

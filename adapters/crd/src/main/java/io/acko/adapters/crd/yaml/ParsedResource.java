@@ -27,16 +27,6 @@ public record ParsedResource(String file, JsonObject object, LineIndex lines) {
     return object.text("metadata", "namespace").orElse("");
   }
 
-  /**
-   * Returns a nested object with its own line index.
-   *
-   * @param path such as {@code events[1].change}
-   * @param inside the object at that path, or one derived from it
-   */
-  public ParsedResource nested(String path, JsonObject inside) {
-    return new ParsedResource(file, inside, lines.below(path));
-  }
-
   /** Returns the location of a field, such as {@code cluster.yaml:12}. */
   public String location(String path) {
     return file + ":" + lines.of(path);

@@ -304,7 +304,10 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   /** Starts the server. If the pod lacks its data, it first waits for enough members. */
   private void runStartScript(StoredObject pod) {
     String uid = pod.uid().text();
-    if (missingPath(pod).isEmpty() || reachesMembers(pod, PodFiles.inConfigMap(store, pod))) {
+    JsonObject configMap = PodFiles.inConfigMap(store, pod);
+    if (missingPath(pod).isEmpty()
+        || !configMap.has(StartupFiles.REQUIRED_MEMBERS)
+        || reachesMembers(pod, configMap)) {
       waiting.remove(uid);
       start(pod);
       return;

@@ -30,7 +30,7 @@ public final class DataLossApprovals implements StoreChange.Listener {
   private final SimulationEngine engine;
   private final ObjectStore store;
   private final ObjectKey key;
-  private List<String> namespaces = List.of();
+  private List<String> accepted = List.of();
   private Predicate<StoredObject> applies = _ -> false;
 
   public DataLossApprovals(SimulationEngine engine, ObjectStore store, ClusterKey cluster) {
@@ -39,7 +39,7 @@ public final class DataLossApprovals implements StoreChange.Listener {
     this.key = ObjectKey.of(cluster);
   }
 
-  /** Accepts the loss of these namespaces for the current generation of the spec. */
+  /** Accepts these entries of the annotation for the current generation of the spec. */
   public void allowCurrentChange(List<String> allowed) {
     Optional<Long> generation = store.get(key).map(StoredObject::generation);
     allow(allowed, cluster -> generation.equals(Optional.of(cluster.generation())));
@@ -51,7 +51,7 @@ public final class DataLossApprovals implements StoreChange.Listener {
   }
 
   private void allow(List<String> allowed, Predicate<StoredObject> when) {
-    namespaces = List.copyOf(allowed);
+    accepted = List.copyOf(allowed);
     applies = when;
     scheduleAnswer();
   }
@@ -86,7 +86,7 @@ public final class DataLossApprovals implements StoreChange.Listener {
                             !cluster
                                 .annotation(DataLossOverride.ANNOTATION)
                                 .equals(Optional.of(value))))
-        .filter(value -> namespaces.containsAll(DataLossOverride.namespacesIn(value)))
+        .filter(value -> DataLossOverride.intends(accepted, DataLossOverride.entriesIn(value)))
         .findFirst();
   }
 

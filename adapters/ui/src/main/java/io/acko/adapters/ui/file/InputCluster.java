@@ -86,15 +86,15 @@ public record InputCluster(ClusterKey key, ParsedResource resource, OfflineValid
   }
 
   /**
-   * Returns the Aerospike namespaces in the allow-data-loss annotation. The list is empty if an
-   * earlier change has already used the annotation. That is the case if the value has a change ID
-   * ({@code NAMESPACES@CHANGE_ID}) and {@code before} has the same value.
+   * Returns the entries of the allow-data-loss annotation. The list is empty if an earlier change
+   * has already used the annotation. That is the case if the value has a change ID ({@code
+   * NAMESPACES@CHANGE_ID}) and {@code before} has the same value.
    */
   public List<String> allowedLosses(Optional<JsonObject> before) {
     String value = DataLossOverride.valueIn(withDefaults(before));
     boolean used =
         value.contains("@") && before.map(DataLossOverride::valueIn).equals(Optional.of(value));
-    return used ? List.of() : DataLossOverride.namespacesIn(value);
+    return used ? List.of() : DataLossOverride.entriesIn(value);
   }
 
   /** Returns whether the manifest asks for a new copy of its template. */

@@ -76,7 +76,14 @@ class PastFailuresTest {
     "consent was requested for a pod in an unknown state, deletes, 1500228",
     "drains were refused for a factor that was not being applied, swarm, 1500444",
     "a ConfigMap changes again after a protective retry has written it, swarm, 2001065",
-    "the machines fill up again after the successor was checked, short, 2001893"
+    "the machines fill up again after the successor was checked, short, 2001893",
+    "the user accepts that a restart with one replica loses updates, durability, 3001221",
+    "a pod has a grace period of hours, mistakes, 3001231",
+    "an ignored pod keeps the only replica on its PVC, reverts, 3002007",
+    "the factor was lowered before a scale-down had ended, mistakes, 3002651",
+    "a recreated cluster lacks the StatefulSet of one rack, chaos, 3002782",
+    "a ConfigMap is edited after a write whose response was lost, swarm, 3001066",
+    "a PVC template is reverted after its pods were scheduled, mistakes, 3002811"
   })
   void hasNoViolations(String situation, String profile, long seed) {
     SimulationResult outcome = Simulation.run(Scenario.of(Profile.parse(profile), seed));

@@ -18,10 +18,13 @@ class AllSequencesTest {
 
   /**
    * The beginnings of the sequences, and how many more events follow. Each further event multiplies
-   * the time by more than ten.
+   * the time by more than ten, so only some beginnings get a third event.
    */
   private static final List<Bound> BOUNDS =
       List.of(
+          new Bound("2 pods, then stop 1", 2),
+          new Bound("3 pods, then stop 2", 2),
+          new Bound("3 pods, then remove a pod", 2),
           new Bound("1 pod", 2),
           new Bound("2 pods", 2),
           new Bound("3 pods", 2),

@@ -17,7 +17,8 @@ import java.util.function.Consumer;
  * <ul>
  *   <li>Fewer members of that cluster are absent or erased than each record had replicas.
  *   <li>The same holds for the members together with the pods that have joined since, because the
- *       members may have given partitions away to them.
+ *       members may have given partitions away to them. If all servers stop together, no
+ *       observation can rule out that one of them had just joined.
  *   <li>If the operator has been stopped since, none of these pods is absent or erased.
  * </ul>
  */
@@ -42,6 +43,7 @@ final class OutageJudge implements MeshListener {
   /** The pods whose volume has been erased since. */
   private final Set<Integer> erased = new TreeSet<>();
 
+  private List<Integer> runningBefore = List.of();
   private boolean operatorWasStopped;
   private int stableSeconds;
   private int outageSeconds;
@@ -64,6 +66,11 @@ final class OutageJudge implements MeshListener {
   void check() {
     List<List<Server>> serving = cluster.servingClusters();
     serving.forEach(servers -> members.addAll(ClusterUnderTest.podsOf(servers)));
+    List<Integer> running = ClusterUnderTest.podsOf(cluster.mesh().running());
+    if (running.isEmpty()) {
+      members.addAll(runningBefore);
+    }
+    runningBefore = running;
     operatorWasStopped |= !cluster.operatorRuns();
 
     boolean isStable =

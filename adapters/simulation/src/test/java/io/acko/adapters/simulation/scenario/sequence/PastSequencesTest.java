@@ -20,6 +20,21 @@ class PastSequencesTest {
         "3 pods, then lose the volume of 2, meanwhile cut off 2",
         "3 pods, then empty the volume of 0+1+2",
         "2 pods, then stop the operator, then stop 0, then stop 1, then start 0",
+        // The enumeration found these.
+        "1 pod, then empty the volume of 0",
+        "1 pod, then add a pod, meanwhile crash 0",
+        "2 pods, then stop 1, then stop 0, then remove a pod",
+        "3 pods, then remove a pod, meanwhile stop 1, then add a pod",
+        "3 pods, then remove a pod, meanwhile remove a pod, meanwhile empty the volume of 1",
+        "3 pods, then lose the volume of 2, meanwhile stop 1+2, then empty the volume of 0",
+        "3 pods, then cut off 2, then lose the volume of 0+1+2",
+        "3 pods, then remove a pod, meanwhile lose the volume of 1",
+        "3 pods, then remove a pod, meanwhile empty the volume of 1",
+        "3 pods, then delete the StatefulSet, meanwhile lose the volume of 2",
+        "3 pods, then lose the volume of 2, meanwhile stop 1+2, then give up the missing volumes",
+        "4 pods, then stop 3, then lose the volume of 1+2",
+        "4 pods, then empty the volume of 3, meanwhile stop 2+3",
+        "4 pods, then empty the volume of 3, meanwhile lose the volume of 2+3",
       })
   void keepsRecordsAndService(String name) {
     assertThat(SequenceRun.run(Sequence.parse(name), 1).failure()).isEmpty();

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -20,10 +21,12 @@ import java.util.function.Consumer;
  * cases:
  *
  * <ul>
- *   <li>Faults erase every volume that has a copy of the record.
+ *   <li>Faults erase every volume that has a copy of the record, apart from a partly filled volume
+ *       that the cluster has recovered without.
  *   <li>The network splits a cluster that is so small that both sides reach the minimum. The
  *       operator can report this only if it runs during the split.
- *   <li>A pod joins or returns while the operator is stopped.
+ *   <li>While the operator is stopped, a pod joins or returns, or at most half of the pods serve.
+ *   <li>A volume is erased while a restarted pod catches up, and the servers drop recent writes.
  * </ul>
  *
  * <p>Consent to a data loss allows the operator to erase a volume. It never allows a cluster to
@@ -50,13 +53,20 @@ final class RecordsJudge implements MeshListener {
   /** The serving clusters in which the client has done its work. */
   private final List<List<Server>> visited = new ArrayList<>();
 
+  /** The pods whose present volume has been part of a stable cluster. */
+  private final Set<Integer> filled = new TreeSet<>();
+
+  /** The pods that were never filled, and that the cluster has recovered without. */
+  private final List<Integer> abandoned = new ArrayList<>();
+
   private Verdict otherErasures = Verdict.FORBIDDEN;
   private Optional<Verdict> recentErasure = Optional.empty();
   private boolean ownMinimum;
   private boolean bothSidesMayServe;
-  private boolean joinedWithoutOperator;
+  private boolean changedWithoutOperator;
   private boolean splitWithoutOperator;
   private Optional<String> unreported = Optional.empty();
+  private int unreportedRecentWrites;
 
   RecordsJudge(ClusterUnderTest cluster, StoredAccounts accounts, Consumer<Failure> failures) {
     this.cluster = cluster;
@@ -82,35 +92,50 @@ final class RecordsJudge implements MeshListener {
     ownMinimum = true;
   }
 
+  /** Records a stable cluster that the operator has had time to see. */
+  void hasRecovered(List<Integer> members) {
+    filled.addAll(members);
+    abandoned.clear();
+    cluster.pods().stream().filter(pod -> !filled.contains(pod)).forEach(abandoned::add);
+  }
+
   /** Ends the listed cases, because the operator has seen all pods in one stable cluster. */
   void operatorHasCaughtUp() {
     if (recentErasure.isPresent()) {
       judgeDroppedRecords();
     }
+    accounts.settle();
     recentErasure = Optional.empty();
-    bothSidesMayServe = false;
-    joinedWithoutOperator = false;
+    // A stopped pod can still have the writes of its side of a split.
+    bothSidesMayServe &=
+        !accounts.areAllIn(cluster.data(ClusterUnderTest.podsOf(cluster.mesh().running())));
+    changedWithoutOperator = false;
     splitWithoutOperator = false;
   }
 
   @Override
   public void started(Server server) {
-    joinedWithoutOperator |= !cluster.operatorRuns();
+    changedWithoutOperator |= !cluster.operatorRuns();
   }
 
   @Override
   public void isolated(Server server) {
-    int size = server.clusterView().size();
-    bothSidesMayServe |=
-        size > 0 && size <= server.setting(StoredAccounts.NAMESPACE, "replication-factor");
+    int size =
+        server.clusterView().size() > 0 ? server.clusterView().size() : cluster.pods().size();
+    bothSidesMayServe |= size <= server.setting(StoredAccounts.NAMESPACE, "replication-factor");
   }
 
   @Override
   public void erased(String volume, List<NodeNamespace> data) {
     if (!data.isEmpty()) {
       recentErasure = Optional.ofNullable(erasures.get(volume));
+      if (splitWithoutOperator) {
+        // The writes of one side are lost, and no later observation shows that there was a split.
+        accounts.removeLostRecent();
+      }
+      data.forEach(one -> filled.remove(ClusterUnderTest.podOf((Server) one.node())));
       judge(
-          accounts.removeLost(),
+          accounts.removeLost(cluster.data(abandoned)),
           "were erased with a volume",
           erasures.getOrDefault(volume, otherErasures));
     }
@@ -120,14 +145,23 @@ final class RecordsJudge implements MeshListener {
   void check() {
     List<List<Server>> serving = cluster.servingClusters();
     splitWithoutOperator |= bothSidesMayServe && !cluster.operatorRuns();
+    // The operator cannot know later that these pods have writes which the others lack.
+    changedWithoutOperator |=
+        !cluster.operatorRuns()
+            && serving.stream().anyMatch(members -> 2 * members.size() <= cluster.pods().size());
     visited.retainAll(serving);
     serving.stream().filter(members -> !visited.contains(members)).forEach(this::visit);
     if (cluster.status().problems().stream().anyMatch(one -> REPORTS.contains(one.reason()))) {
       unreported = Optional.empty();
+      unreportedRecentWrites = 0;
+    }
+    if (cluster.status().problem(Reason.RECENT_WRITES_MAY_BE_LOST).isPresent()) {
+      unreportedRecentWrites = 0;
     }
   }
 
   private void visit(List<Server> members) {
+    abandoned.removeAll(ClusterUnderTest.podsOf(members));
     judgeDroppedRecords();
     judge(
         accounts.overwriteMissing(members),
@@ -143,15 +177,18 @@ final class RecordsJudge implements MeshListener {
    * was only partly filled. The servers may drop that copy, which is part of the same loss.
    */
   private void judgeDroppedRecords() {
+    if (recentErasure.equals(Optional.of(Verdict.MUST_BE_REPORTED))) {
+      unreportedRecentWrites += accounts.removeLostRecent();
+    }
     Verdict verdict = recentErasure.orElseGet(this::ofIncompleteCluster);
-    judge(accounts.removeLost(), "were dropped by the servers", verdict);
+    judge(accounts.removeLost(List.of()), "were dropped by the servers", verdict);
   }
 
   private Verdict ofIncompleteCluster() {
     if (ownMinimum || splitWithoutOperator) {
       return Verdict.ALLOWED;
     }
-    return bothSidesMayServe || joinedWithoutOperator
+    return bothSidesMayServe || changedWithoutOperator
         ? Verdict.MUST_BE_REPORTED
         : Verdict.FORBIDDEN;
   }
@@ -169,11 +206,15 @@ final class RecordsJudge implements MeshListener {
   }
 
   boolean awaitsReport() {
-    return unreported.isPresent();
+    return unreported.isPresent() || unreportedRecentWrites > 0;
   }
 
   void end() {
     judgeDroppedRecords();
+    judge(
+        unreportedRecentWrites,
+        "were recent writes that the servers dropped",
+        Verdict.MUST_BE_REPORTED);
     unreported.ifPresent(
         details -> failures.accept(new Failure(Requirement.LOSS_IS_REPORTED, details)));
   }
@@ -183,7 +224,7 @@ final class RecordsJudge implements MeshListener {
     return List.of(
             otherErasures,
             bothSidesMayServe,
-            joinedWithoutOperator,
+            changedWithoutOperator,
             splitWithoutOperator,
             awaitsReport())
         .toString();

@@ -201,6 +201,9 @@ final class SequenceRun {
     records.check();
     outages.check();
     List<List<Server>> serving = cluster.servingClusters();
+    if (outages.isObserved()) {
+      records.hasRecovered(ClusterUnderTest.podsOf(serving.getFirst()));
+    }
     if (outages.isObserved() && cluster.pods().stream().noneMatch(cluster::isCutOff)) {
       records.operatorHasCaughtUp();
     }

@@ -11,7 +11,9 @@ import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -33,7 +35,11 @@ final class StoredAccounts {
   /** The accounts that were acknowledged, and are not known to be destroyed. */
   private final List<String> intact = new ArrayList<>();
 
+  /** The accounts that were opened since the cluster was last stable. */
+  private final Set<String> recent = new HashSet<>();
+
   private int nextNumber;
+  private boolean hasRecentLoss;
 
   StoredAccounts(Mesh mesh) {
     this.mesh = mesh;
@@ -50,6 +56,7 @@ final class StoredAccounts {
       if (!written.get(partition)
           && path(server).write(key, NEW_ACCOUNT.text(), now()) instanceof DataPath.Write.Acked) {
         intact.add(key);
+        recent.add(key);
       }
       written.set(partition);
     }
@@ -70,14 +77,31 @@ final class StoredAccounts {
         });
   }
 
-  /** Stops checking the accounts that no server and no volume has, and returns their number. */
-  int removeLost() {
-    List<NodeNamespace> all = mesh.data();
+  /**
+   * Stops checking the accounts that no server and no volume has, and returns their number.
+   *
+   * @param ignored copies that do not count
+   */
+  int removeLost(List<NodeNamespace> ignored) {
+    List<NodeNamespace> all = mesh.data().stream().filter(one -> !ignored.contains(one)).toList();
     return remove(key -> !isIn(all, key));
   }
 
+  /** Like {@link #removeLost}, for the accounts that were opened since {@link #settle}. */
+  int removeLostRecent() {
+    List<NodeNamespace> all = mesh.data();
+    return remove(key -> recent.contains(key) && !isIn(all, key));
+  }
+
+  /** Records that the cluster is stable, so that no account is a recent write any more. */
+  void settle() {
+    recent.clear();
+    hasRecentLoss = false;
+  }
+
+  /** Returns false too if an account was destroyed since {@link #settle}. */
   boolean areAllIn(List<NodeNamespace> data) {
-    return intact.stream().allMatch(key -> isIn(data, key));
+    return !hasRecentLoss && intact.stream().allMatch(key -> isIn(data, key));
   }
 
   private static boolean isIn(List<NodeNamespace> data, String key) {
@@ -88,7 +112,7 @@ final class StoredAccounts {
 
   private int remove(Predicate<String> destroyed) {
     int before = intact.size();
-    intact.removeIf(destroyed);
+    hasRecentLoss |= intact.removeIf(destroyed);
     return before - intact.size();
   }
 
