@@ -425,6 +425,18 @@ class RecordHoldersTest {
   }
 
   @Test
+  void singleNodeNeedsOnlyOneOfTwoPodsThatMayHaveJoinedUnseen() {
+    TestCluster cluster = stable(1, 1).withSpec(spec(3, 2));
+    pods("1 2").forEach(pod -> cluster.addPod(pod, 0, "A1"));
+    cluster.podNames().forEach(pod -> cluster.pod(pod).terminating().unreachable());
+
+    cluster.withPvcs();
+
+    assertThat(couldHoldAllCopies(cluster, "2")).isFalse();
+    assertThat(couldHoldAllCopies(cluster, "1 2")).isTrue();
+  }
+
+  @Test
   void olderCopiesAreRequiredOnceAllCurrentCopiesAreLost() {
     TestCluster cluster = stable(4, 2).without("demo-0-3");
     recovered(cluster, "A1");

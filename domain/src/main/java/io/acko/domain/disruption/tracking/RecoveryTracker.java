@@ -10,9 +10,11 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.StableClusterSnapshot;
+import io.acko.domain.status.StorageSnapshot;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -98,9 +100,24 @@ final class RecoveryTracker {
       return Optional.empty();
     }
     StableClusterSnapshot added = snapshot(holders.context(), before.clusterKey(), joined);
+    if (all.size() == 1) {
+      added = withAtLeastTwoReplicas(added, holders);
+    }
     // The emptied holders stay listed until a cluster has formed, so that their loss is reported.
     boolean startsCopy = hasSingleCopies && (emptied.isEmpty() || !seen.isEmpty());
     return Optional.of(startsCopy ? before.copiedFrom(intact, added) : before.withMembersOf(added));
+  }
+
+  /**
+   * A stopped pod reports no replicas. A partition that has migrated has at least two, if the spec
+   * replicates its namespace.
+   */
+  private static StableClusterSnapshot withAtLeastTwoReplicas(
+      StableClusterSnapshot joined, RecordHolders holders) {
+    StorageSnapshot storage = joined.storage();
+    TreeMap<String, Integer> replicas = new TreeMap<>(storage.replicas());
+    holders.protectedNamespaces().forEach(name -> replicas.putIfAbsent(name, 2));
+    return joined.withStorage(new StorageSnapshot(replicas, storage.containers(), storage.pvcs()));
   }
 
   /**

@@ -159,7 +159,8 @@ class ConsentTest {
     cluster.expectViolations("ConsentOracle");
     env.operator().injectedBug(InjectedBugs.alteringStatus(ConsentTest::askingForConsent));
 
-    cluster.edit(spec -> spec.protoFdMax(14_000)).advance(SETTLE_TIME);
+    // The operator keeps correcting the altered status, so a longer run exceeds its write budget.
+    cluster.edit(spec -> spec.protoFdMax(14_000)).advance(Duration.ofMinutes(4));
   }
 
   @Test
