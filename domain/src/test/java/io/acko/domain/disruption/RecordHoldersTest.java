@@ -25,6 +25,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
+import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.Journal;
@@ -196,6 +197,9 @@ class RecordHoldersTest {
     cluster.replicas("demo-0", 3);
 
     assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(current ? 4 : 3);
+    assertThat(
+            RecordHolders.mayBeCurrent(cluster.safety(), cluster.context().pvcs().all().getLast()))
+        .isEqualTo(current);
   }
 
   @Test
@@ -422,6 +426,34 @@ class RecordHoldersTest {
     TestCluster cluster = scalingDown(true).withUnappliedSpec(spec(2, 1));
 
     assertThat(DeferredFactors.of(cluster.safety())).containsEntry("test", 2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,false,1", "true,false,2", "true,true,1"})
+  void factorIsNotLoweredWhileAPodIsAwayUnlessANodeIsFull(boolean isAway, String full, int factor) {
+    TestCluster cluster =
+        stable(3, 2)
+            .withUnappliedSpec(
+                ClusterSpec.read(
+                    spec(3, 1).document().overlaidBy(Doc.of("{enableDynamicConfigUpdate: true}"))));
+    if (isAway) {
+      cluster.without("demo-0-2").joined("A1");
+    }
+    cluster.reporting("namespace/test/stop_writes", full);
+
+    assertThat(DeferredFactors.inEffect(cluster.safety()).byNamespace())
+        .containsEntry("test", factor);
+  }
+
+  @Test
+  void pvcWithoutAPodIsCurrentUntilTheOtherNodesHaveItsRecords() {
+    TestCluster cluster = stable(3, 2).without("demo-0-2");
+    Pvc last = cluster.context().pvcs().all().getLast();
+    assertThat(RecordHolders.mayBeCurrent(cluster.safety(), last)).isTrue();
+    assertThat(RecordHolders.mayBeCurrent(scalingDown(false).safety(), last)).isTrue();
+
+    recovered(cluster, "A1");
+    assertThat(RecordHolders.mayBeCurrent(cluster.safety(), last)).isFalse();
   }
 
   @Test

@@ -76,8 +76,10 @@ public final class ExpectedConfig {
   public List<String> differences(RunningConfig running) {
     List<String> differences = new ArrayList<>();
     // While migrations are sped up or held, their settings differ from the file on purpose.
+    // The agent sets the limit of incoming migrations first and restores it last.
     List<String> temporary =
-        MigrationRequest.in(running).isPresent() || MigrationRequest.isHeld(running)
+        MigrationRequest.in(running).isPresent()
+                || running.has(RunningConfig.SERVICE, MigrationRequest.INCOMING, "0")
             ? MigrationRequest.PARAMETERS
             : List.of();
     for (String section : running.sections().keySet()) {

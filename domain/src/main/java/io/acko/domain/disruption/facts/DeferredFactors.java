@@ -23,7 +23,8 @@ import java.util.TreeMap;
  *
  * <p>One edit can lower the factor to 1 and also restart or remove pods. The operator then keeps
  * the present factor until those pods have been restarted or removed, because stopping a pod loses
- * nothing while there is a second replica.
+ * nothing while there is a second replica. The operator also keeps the factor while a pod is away,
+ * because it could not tell afterwards whether that pod had left with the only replica.
  */
 public final class DeferredFactors {
   private DeferredFactors() {}
@@ -53,7 +54,19 @@ public final class DeferredFactors {
         kept.put(name, present);
       }
     }
-    return kept.isEmpty() || hasPodsToStop(context) ? kept : Collections.emptySortedMap();
+    return kept.isEmpty() || hasPodsToStop(context) || awaitsPod(context)
+        ? kept
+        : Collections.emptySortedMap();
+  }
+
+  /** A full node does not wait for a pod that has left, because the lower factor gives it room. */
+  private static boolean awaitsPod(SafetyContext context) {
+    return context
+            .lastStable()
+            .map(stable -> new RecordHolders(context, stable))
+            .filter(holders -> holders.pods().stream().anyMatch(holders::hasStopped))
+            .isPresent()
+        && FullNodes.of(context).isEmpty();
   }
 
   /**

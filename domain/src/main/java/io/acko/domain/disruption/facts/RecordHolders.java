@@ -322,6 +322,19 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
         .toList();
   }
 
+  /**
+   * Returns whether a PVC whose pod is gone may still have current records. Such a PVC is neither
+   * reported nor marked as stale, and it is not deleted. Until a scale-down is verified, that holds
+   * for every PVC.
+   */
+  public static boolean mayBeCurrent(SafetyContext context, Pvc pvc) {
+    return context.operatorState().journal().scaleDown().isPresent()
+        || latest(context).filter(holders -> holders.intact().contains(pvc.pod())).isPresent()
+        || (pvc.ordinal() < context.spec().sizeOf(pvc.rack())
+            && !pvc.object().terminating()
+            && ClusterPvcs.isOfUnfinishedScaleUp(context.observed(), pvc.object()));
+  }
+
   /** Returns the holders whose records a cluster of these pods lacks. */
   public List<String> without(Collection<String> members) {
     List<String> intact = intact();

@@ -1,5 +1,6 @@
 package io.acko.domain.policy.resources;
 
+import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.PvcManifest;
 import io.acko.domain.observation.ObservedCluster;
@@ -79,9 +80,7 @@ public final class PvcPolicy implements ReconcilePolicy {
     boolean changes =
         marked
             ? topology.forPod(pvc.pod()).isPresent()
-            : isScaledDown(context, topology, pvc)
-                && !hasPod(context.observed(), pvc)
-                && context.operatorState().journal().scaleDown().isEmpty();
+            : isScaledDown(context, topology, pvc) && !hasPod(context.observed(), pvc);
     return changes && !pvc.isOfOtherCluster(context.resource().uid()) && !pvc.object().terminating()
         ? Optional.of(
             WriteStep.Annotate.of(pvc.object(), ObjectNames.STALE, String.valueOf(!marked)))
@@ -194,13 +193,11 @@ public final class PvcPolicy implements ReconcilePolicy {
    */
   private static boolean isScaledDown(ReconcileContext context, RackTopology topology, Pvc pvc) {
     ClusterSpec spec = context.spec();
-    if (pvc.ordinal() < spec.sizeOf(pvc.rack())
-        && ClusterPvcs.isOfUnfinishedScaleUp(context.observed(), pvc.object())) {
-      return false;
-    }
+
     Optional<RackStatefulSet> set = topology.forRack(pvc.rack());
     return set.map(one -> one.isObserved() && pvc.ordinal() >= one.retainedReplicas())
-        .orElseGet(() -> spec.rack(pvc.rack()).isEmpty());
+            .orElseGet(() -> spec.rack(pvc.rack()).isEmpty())
+        && !RecordHolders.mayBeCurrent(context.safety(), pvc);
   }
 
   private static boolean hasPod(ObservedCluster observed, Pvc pvc) {

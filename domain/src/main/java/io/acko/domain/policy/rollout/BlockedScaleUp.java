@@ -1,5 +1,6 @@
 package io.acko.domain.policy.rollout;
 
+import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.Rack;
@@ -18,18 +19,25 @@ final class BlockedScaleUp {
   private BlockedScaleUp() {}
 
   static Optional<PolicyResult> of(ReconcileContext context) {
-    // Until a scale-down is verified, its PVC may hold the last replica and must not be deleted. No
-    // PVC is therefore reported as stale yet.
-    if (context.operatorState().journal().scaleDown().isPresent()) {
-      return Optional.empty();
-    }
+
     List<Rack> racks = context.spec().racks();
     List<Integer> replicas = ScaleUpCalculator.replicas(context.observed());
     return IntStream.range(0, racks.size())
         .filter(i -> replicas.get(i) < context.spec().rackSizes().get(i))
+        .filter(
+            i -> !mayBeCurrent(context, context.names().pod(racks.get(i).id(), replicas.get(i))))
         .mapToObj(i -> StalePvcCheck.blocker(context.observed(), racks.get(i), replicas.get(i)))
         .flatMap(Optional::stream)
         .findFirst()
         .map(why -> PolicyResult.waitFor(Reason.STALE_PVC, why));
+  }
+
+  /**
+   * The report advises deleting a PVC, so it is left out while that PVC may have the last copies.
+   */
+  private static boolean mayBeCurrent(ReconcileContext context, String pod) {
+    return context.pvcs().all().stream()
+        .filter(pvc -> pvc.pod().equals(pod))
+        .anyMatch(pvc -> RecordHolders.mayBeCurrent(context.safety(), pvc));
   }
 }

@@ -218,7 +218,7 @@ class ServiceProblemsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 0", "163, 3", "161, 8"})
+  @CsvSource({"0, 0", "0, 1", "163, 3", "161, 8"})
   void temporaryMigrationSettingsAreNoDriftAndHideNone(int request, int threads) {
     report(
         "service/migrate-max-num-incoming=%d service/migrate-threads=%d config/test/migrate-sleep=0"

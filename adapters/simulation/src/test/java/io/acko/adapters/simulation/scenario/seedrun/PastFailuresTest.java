@@ -83,7 +83,9 @@ class PastFailuresTest {
     "the factor was lowered before a scale-down had ended, mistakes, 3002651",
     "a recreated cluster lacks the StatefulSet of one rack, chaos, 3002782",
     "a ConfigMap is edited after a write whose response was lost, swarm, 3001066",
-    "a PVC template is reverted after its pods were scheduled, mistakes, 3002811"
+    "a PVC template is reverted after its pods were scheduled, mistakes, 3002811",
+    "the factor is lowered to 1 while a drained pod is away, swarm, 3002805",
+    "the settings are read while a hold ends, short, 3001874"
   })
   void hasNoViolations(String situation, String profile, long seed) {
     SimulationResult outcome = Simulation.run(Scenario.of(Profile.parse(profile), seed));
