@@ -172,9 +172,7 @@ public final class ReconcileCluster {
         Optional<String> problem = problem(command, response.getKey(), response.getValue());
         if (problem.isPresent()) {
           return new StepOutcome.Deferred(
-              problem.get(),
-              ReconcileTimeouts.COMMAND_RETRY,
-              response.getValue() instanceof AdminCommandOutcome.Rejected);
+              problem.get(), ReconcileTimeouts.COMMAND_RETRY, response.getValue().rejectsValue());
         }
       }
     }

@@ -70,7 +70,7 @@ public sealed interface StepOutcome {
    * node did not respond. Not counted as a failure.
    *
    * @param retryDelay the delay before the retry
-   * @param rejected whether an Aerospike node answered with an error
+   * @param rejected whether an Aerospike node has rejected the value that the step sets
    */
   record Deferred(String message, Duration retryDelay, boolean rejected) implements StepOutcome {
     public Deferred(String message, Duration retryDelay) {

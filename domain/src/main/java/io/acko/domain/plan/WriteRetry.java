@@ -130,6 +130,18 @@ public record WriteRetry(
     return breakerBackoff.isPresent();
   }
 
+  /**
+   * Returns whether this write is done once the plan has succeeded, provided that the plan has not
+   * postponed it. Normally the plan must repeat the write. A write whose response was lost may have
+   * taken effect, and is then no longer planned. That does not follow for a disruption, which a
+   * safety check can also take out of the plan.
+   */
+  public boolean isSettledBy(ReconcilePlan plan) {
+    return plan.steps().stream().anyMatch(this::appliesTo)
+        || (last.outcome() instanceof StepOutcome.Failed(Failure.NoResponse _)
+            && !last.planned().step().disrupts());
+  }
+
   public boolean isProtective() {
     return last.planned().role() == PlannedStep.Role.PROTECTIVE;
   }

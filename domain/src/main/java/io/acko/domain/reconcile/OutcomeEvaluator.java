@@ -11,6 +11,7 @@ import io.acko.domain.breaker.CircuitBreakerTransition;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.PlannedStep;
@@ -32,6 +33,8 @@ import io.acko.domain.reconcile.report.StatusCalculator;
 import io.acko.domain.reconcile.report.StatusInput;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.DynamicConfigRollout;
+import io.acko.domain.status.DynamicConfigRollout.Stage;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
@@ -41,6 +44,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -173,7 +178,7 @@ final class OutcomeEvaluator {
         StepOutcomes.removedPod(decision, outcomes),
         protectionFailure(decision, outcomes),
         transition.next(),
-        stateToPersist(decision, outcomes),
+        stateToPersist(decision, outcomes, transition.next()),
         decision.warnings(),
         retries,
         now,
@@ -181,21 +186,53 @@ final class OutcomeEvaluator {
         PdbClosingCheck.result(decision, outcomes));
   }
 
-  /**
-   * Returns the operator state to persist. The state counts the attempts to apply a dynamic
-   * configuration change. If a command got no answer and none was rejected, the stored state of
-   * that change is kept, so that the attempt does not count towards the limit.
-   */
   private static PersistedOperatorState stateToPersist(
+      ReconcileDecision decision, List<StepOutcome> outcomes, CircuitBreaker breaker) {
+    PersistedOperatorState state = stateAfterSteps(decision, outcomes);
+    return state.withDynamicConfig(
+        state.dynamicConfig().map(rollout -> settled(rollout, decision, breaker)));
+  }
+
+  /**
+   * Returns the operator state that matches the outcomes. The state counts the attempts to apply a
+   * dynamic configuration change, and keeps the answers of the nodes that rejected it. If a command
+   * got no answer and none was rejected, the stored state of that change is kept, so that the
+   * attempt does not count towards the limit.
+   */
+  private static PersistedOperatorState stateAfterSteps(
       ReconcileDecision decision, List<StepOutcome> outcomes) {
     if (decision.plan().succeeded(outcomes) || StepOutcomes.fenced(decision, outcomes)) {
       return decision.stateOnSuccess();
     }
-    return StepOutcomes.lacksInfoResponse(decision, outcomes)
-        ? decision
-            .stateAlways()
-            .withDynamicConfig(decision.observed().storedState().dynamicConfig())
-        : decision.stateAlways();
+    PersistedOperatorState state = decision.stateAlways();
+    SortedMap<String, String> answers = StepOutcomes.rejections(decision, outcomes);
+    if (answers.isEmpty()) {
+      return StepOutcomes.lacksInfoResponse(decision, outcomes)
+          ? state.withDynamicConfig(decision.observed().storedState().dynamicConfig())
+          : state;
+    }
+    return state.withDynamicConfig(
+        state
+            .dynamicConfig()
+            .map(
+                rollout ->
+                    rollout.stage() == Stage.APPLYING ? rollout.withRejected(answers) : rollout));
+  }
+
+  /**
+   * Once the breaker has recorded the rejection of a dynamic change, that attempt is over, and the
+   * next one starts from the beginning. A rejection says nothing about a new spec, so it is
+   * forgotten when a new spec is accepted.
+   */
+  private static DynamicConfigRollout settled(
+      DynamicConfigRollout rollout, ReconcileDecision decision, CircuitBreaker breaker) {
+    if (decision.specAccepted() && !decision.observed().resource().isSpecAccepted()) {
+      return rollout.withRejected(new TreeMap<>());
+    }
+    boolean isRecorded =
+        breaker.state() instanceof BreakerOpenState open
+            && rollout.rejection().map(Failure::message).equals(Optional.of(open.message()));
+    return isRecorded ? rollout.withStage(Stage.RESTORED) : rollout;
   }
 
   /**
@@ -295,7 +332,7 @@ final class OutcomeEvaluator {
         boolean succeeded =
             breaker.state() instanceof BreakerHalfOpenState
                 ? !precedesAttempt(decision, waits, now)
-                : waits.isEmpty()
+                : (waits.isEmpty() || isCured(decision))
                     && decision.plan().succeeded(outcomes)
                     && decision.plan().postponed().stream().allMatch(WriteRetry::isMonitoring);
         yield succeeded && !StepOutcomes.hasConflict(counted)
@@ -306,13 +343,35 @@ final class OutcomeEvaluator {
   }
 
   /**
-   * Returns whether the reconcile only prepares a change, by running a preflight or confirming a
-   * disruption. The step that opened the breaker may still be ahead, so the trial must continue.
-   * Otherwise a lasting failure would keep closing and reopening the breaker.
+   * Returns whether this plan, if it succeeds, has overcome the failures that the breaker has
+   * counted. A wait alone does not show that, because it may only delay the step that keeps
+   * failing.
+   */
+  private static boolean isCured(ReconcileDecision decision) {
+    if (decision.breaker().state() instanceof BreakerClosedState closed
+        && closed.reportedReasons().stream().anyMatch(FailureReason::concernsPod)) {
+      return decision.specAccepted(); // The preflight has passed.
+    }
+    List<WriteRetry> failed =
+        decision.retries().all().stream().filter(WriteRetry::isCounted).toList();
+    return !failed.isEmpty()
+        && failed.stream().allMatch(retry -> retry.isSettledBy(decision.plan()));
+  }
+
+  /**
+   * Returns whether the reconcile only prepares a change: it runs a preflight, confirms a
+   * disruption, or has not yet read back a value that a server rejected before. The step that
+   * opened the breaker may still be ahead, so the trial must continue. Otherwise a lasting failure
+   * would keep closing and reopening the breaker.
    */
   private static boolean precedesAttempt(
       ReconcileDecision decision, List<WaitReason> waits, Instant now) {
-    if (waits.stream().anyMatch(wait -> wait.reason() == Reason.PREFLIGHT_RUNNING)) {
+    if (waits.stream().anyMatch(wait -> wait.reason() == Reason.PREFLIGHT_RUNNING)
+        || decision
+            .stateAlways()
+            .dynamicConfig()
+            .flatMap(DynamicConfigRollout::rejection)
+            .isPresent()) {
       return true;
     }
     return decision.stateAlways().journal().recorded().stream()

@@ -217,6 +217,11 @@ final class RequeueCalculator {
     }
     DisruptionState disruption = status.operatorState().disruption();
     return decision.plan().steps().isEmpty()
+        // After a rollback, the next reconcile takes the rejected value out of the ConfigMaps.
+        && status
+            .operatorState()
+            .dynamicConfig()
+            .equals(decision.observed().storedState().dynamicConfig())
         && disruption.lostNodes().isEmpty()
         && disruption.journal().cancelled().isEmpty()
         && status.migration().filter(migration -> !migration.inProgress()).isPresent()

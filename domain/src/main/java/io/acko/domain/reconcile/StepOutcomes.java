@@ -4,12 +4,15 @@ import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcileDecision;
+import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** Queries over the outcomes of a plan's steps. */
@@ -82,15 +85,26 @@ final class StepOutcomes {
                     && steps.get(i) instanceof WriteStep.RestartPod);
   }
 
-  /**
-   * Returns whether an info command of the plan got no answer, and no node rejected any command.
-   */
+  /** Returns whether an info command of the plan was not sent or has not succeeded. */
   static boolean lacksInfoResponse(ReconcileDecision decision, List<StepOutcome> outcomes) {
     List<WriteStep> steps = decision.plan().inRunOrder(outcomes);
-    return outcomes.stream()
-            .noneMatch(one -> one instanceof StepOutcome.Deferred deferred && deferred.rejected())
-        && IntStream.range(0, steps.size())
-            .filter(i -> steps.get(i) instanceof WriteStep.SendInfoCommands)
-            .anyMatch(i -> i >= outcomes.size() || !outcomes.get(i).succeeded());
+    return IntStream.range(0, steps.size())
+        .filter(i -> steps.get(i) instanceof WriteStep.SendInfoCommands)
+        .anyMatch(i -> i >= outcomes.size() || !outcomes.get(i).succeeded());
+  }
+
+  /** Returns the answers of the nodes that have rejected a value of the spec, by pod name. */
+  static SortedMap<String, String> rejections(
+      ReconcileDecision decision, List<StepOutcome> outcomes) {
+    SortedMap<String, String> answers = new TreeMap<>();
+    for (ReconcilePlan.Attempt attempt : decision.plan().attempts(outcomes)) {
+      if (attempt.planned().role() == PlannedStep.Role.REQUIRED
+          && attempt.planned().step() instanceof WriteStep.SendInfoCommands commands
+          && attempt.outcome() instanceof StepOutcome.Deferred answer
+          && answer.rejected()) {
+        commands.nodes().forEach(node -> answers.put(node.pod(), answer.message()));
+      }
+    }
+    return answers;
   }
 }

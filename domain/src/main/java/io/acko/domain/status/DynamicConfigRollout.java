@@ -1,9 +1,12 @@
 package io.acko.domain.status;
 
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.ApiEnum;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.spec.Uid;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -18,7 +21,8 @@ import java.util.SortedMap;
  * @param desiredHashes the configuration hash to record on each pod once it has the new values
  * @param previousValues the previous values, by pod name. The key of each value is its set-config
  *     command without the value
- * @param rejected a description of the values that a node did not apply after a retry, by pod name
+ * @param rejected what each node has rejected and how it answered, by pod name. The entries stay
+ *     until a retry succeeds or the spec changes
  * @param startTime when the rollout started
  */
 public record DynamicConfigRollout(
@@ -37,7 +41,7 @@ public record DynamicConfigRollout(
     APPLYING,
     /** The change failed or was superseded, and the previous values are being restored. */
     RESTORING,
-    /** All nodes have their previous values. The same configuration is not retried. */
+    /** All nodes have their previous values. The circuit breaker decides when to try again. */
     RESTORED
   }
 
@@ -63,5 +67,23 @@ public record DynamicConfigRollout(
   public DynamicConfigRollout withRejected(SortedMap<String, String> servers) {
     return new DynamicConfigRollout(
         configHash, stage, attempts, this.pods, desiredHashes, previousValues, servers, startTime);
+  }
+
+  /**
+   * Returns the permanent failure that this change ends in; empty unless a node has rejected it.
+   */
+  public Optional<Failure> rejection() {
+    return rejected.values().stream()
+        .findFirst()
+        .map(
+            answer ->
+                new Failure.Rejected(
+                    FailureReason.REJECTED_BY_AEROSPIKE,
+                    "The dynamic configuration change was rolled back: " + answer));
+  }
+
+  /** Returns whether a node has rejected the change, and all nodes have their previous values. */
+  public boolean isRolledBack() {
+    return stage == Stage.RESTORED && !rejected.isEmpty();
   }
 }

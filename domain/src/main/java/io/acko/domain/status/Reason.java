@@ -172,7 +172,7 @@ public enum Reason implements ApiEnum {
       "RestartIneffective",
       Category.BLOCKED,
       "a restarted pod is still outdated, so the operator does not restart it again for the same revision",
-      "stop mutating admission from changing the pod's acko.io annotations or its ConfigMap volume, then delete the pod"),
+      "stop mutating admission from changing the pod's acko.io annotations or its ConfigMap volume, then run acko force-reconcile"),
   EPHEMERAL_DATA(
       "EphemeralData",
       Category.BLOCKED,
@@ -261,8 +261,8 @@ public enum Reason implements ApiEnum {
   SCALE_DOWN_ROLLED_BACK(
       "ScaleDownRolledBack",
       Category.BLOCKED,
-      "a scale-down was rolled back because records were missing; the pod stays until the spec changes",
-      "check the data, because deleted records may have returned; then revert the scale-down in the spec and request it again"),
+      "a scale-down was rolled back because records were missing; the pod stays until the spec changes or a retry is forced",
+      "check the data, because deleted records may have returned; then revert the scale-down, or try it again with acko force-reconcile"),
   NODE_HISTORY_UNKNOWN(
       "NodeHistoryUnknown",
       Category.BLOCKED,
@@ -408,11 +408,7 @@ public enum Reason implements ApiEnum {
       Category.MEMBER,
       "an Aerospike node responds, but is not in one cluster with the majority of the nodes",
       "check the network between the pods and that each pod gets enough CPU; do not delete the pod"),
-  DYNAMIC_CONFIG_REJECTED(
-      "DynamicConfigRejected",
-      Category.DYNAMIC_CONFIG,
-      "an Aerospike node rejected a dynamic configuration change, which is rolled back",
-      "correct or revert the parameter"),
+
   ROLLBACK_FAILED(
       "RollbackFailed",
       Category.DYNAMIC_CONFIG,

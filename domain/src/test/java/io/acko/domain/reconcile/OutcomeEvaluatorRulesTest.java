@@ -96,7 +96,9 @@ class OutcomeEvaluatorRulesTest {
           new WriteStep.Annotate(
               new ObjectRef(ObjectKind.POD, POD), ObjectNames.FENCED_VERSION, "150", SEEN));
   private static final PlannedStep SET_CONFIG =
-      required(new WriteStep.SendInfoCommands(NAMES.self(), List.of(), List.of()));
+      required(
+          new WriteStep.SendInfoCommands(
+              NAMES.self(), TestCluster.stable(1).observed().servers(), List.of()));
   private static final PlannedStep RESTART =
       required(new WriteStep.RestartPod(POD, SEEN, "changed", WriteStep.RemovalMethod.DELETE));
 
@@ -113,9 +115,16 @@ class OutcomeEvaluatorRulesTest {
   private static final StepOutcome DEFERRED =
       new StepOutcome.Deferred("no response", Duration.ofSeconds(3));
   private static final StepOutcome TRANSIENT = new StepOutcome.Failed(SERVER_ERROR);
+  private static final StepOutcome TIMEOUT =
+      new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "no response"));
   private static final StepOutcome PERMANENT = new StepOutcome.Failed(INVALID);
   private static final StepOutcome RETRY_AFTER =
       new StepOutcome.Failed(new Failure.Throttled("busy", Optional.of(Duration.ofSeconds(7))));
+
+  private static final DynamicConfigRollout REJECTED_ROLLOUT =
+      rollout(0)
+          .withStage(DynamicConfigRollout.Stage.RESTORING)
+          .withRejected(new TreeMap<>(Map.of(POD, "error")));
 
   private final Reconcile reconcile = new Reconcile();
 
@@ -169,6 +178,29 @@ class OutcomeEvaluatorRulesTest {
             r -> r.mode(new ReconcileMode.Invalid(INVALID)),
             "PermanentError 10"),
         row("a wait", r -> r.waitsFor(Reason.RESTORING_PODS), "closed 0"),
+        row("a wait without a retry", r -> r.failures(3).awaitsCanary(), "closed 3"),
+        row(
+            "a retry succeeds during a wait",
+            r -> r.retries(SERVICE, TRANSIENT).ran(SERVICE, DONE).awaitsCanary(),
+            "closed 0"),
+        row(
+            "only another write succeeds during a wait",
+            r -> r.retries(SERVICE, TRANSIENT).ran(PDB, DONE).awaitsCanary(),
+            "closed 3"),
+        row(
+            "a write without a response has taken effect",
+            r -> r.retries(SERVICE, TIMEOUT).awaitsCanary(),
+            "closed 0"),
+        row(
+            "a restart without a response must wait",
+            r -> r.retries(RESTART, TIMEOUT).awaitsCanary(),
+            "closed 3"),
+        row("a failed preflight has passed", r -> r.preflightFailed().awaitsCanary(), "closed 0"),
+        row("a failed preflight runs again", r -> r.preflightFailed().untested(), "closed 1"),
+        row(
+            "a trial has not read back a rejected value",
+            r -> r.trial().valueRejected(),
+            "half-open 10"),
         row("a conflict", r -> r.failures(3).ran(CONFIG_MAP, CONFLICT), "closed 3"),
         row("a deferred step", r -> r.failures(3).ran(CONFIG_MAP, DEFERRED), "closed 3"),
         row("429 with Retry-After", r -> r.failures(3).ran(CONFIG_MAP, RETRY_AFTER), "closed 3"),
@@ -408,17 +440,48 @@ class OutcomeEvaluatorRulesTest {
   }
 
   private PersistedOperatorState withAttempts(int attempts) {
-    DynamicConfigRollout rollout =
-        new DynamicConfigRollout(
-            "hash",
-            DynamicConfigRollout.Stage.APPLYING,
-            attempts,
-            new TreeMap<>(),
-            new TreeMap<>(),
-            new TreeMap<>(),
-            new TreeMap<>(),
-            NOW);
-    return reconcile.cluster.operatorState().withDynamicConfig(Optional.of(rollout));
+    return reconcile.cluster.operatorState().withDynamicConfig(Optional.of(rollout(attempts)));
+  }
+
+  private static DynamicConfigRollout rollout(int attempts) {
+    return new DynamicConfigRollout(
+        "hash",
+        DynamicConfigRollout.Stage.APPLYING,
+        attempts,
+        new TreeMap<>(),
+        new TreeMap<>(),
+        new TreeMap<>(),
+        new TreeMap<>(),
+        NOW);
+  }
+
+  static Stream<Arguments> rejectionRows() {
+    ReconcileMode fails = new ReconcileMode.Invalid(REJECTED_ROLLOUT.rejection().orElseThrow());
+    StepOutcome refused = new StepOutcome.Deferred("stuck", Duration.ZERO, /* rejected= */ true);
+    return Stream.of(
+        row("the breaker records it", r -> r.mode(fails), "RESTORED [error]"),
+        row(
+            "another failure opens the breaker",
+            r -> r.mode(new ReconcileMode.Invalid(CRASH)),
+            "RESTORING [error]"),
+        row("the rollback is refused", r -> r.ran(SET_CONFIG, refused), "RESTORING [error]"),
+        row("a new spec is accepted", r -> r.spec("{size: 4}"), "RESTORING []"));
+  }
+
+  @ParameterizedTest(name = "{0}: {2}")
+  @MethodSource("rejectionRows")
+  void keepsARejectedValueForTheNextTrial(
+      String name, UnaryOperator<Reconcile> given, String expected) {
+    reconcile.cluster.reconcile();
+    DynamicConfigRollout stored =
+        given
+            .apply(reconcile.valueRejected())
+            .status()
+            .operatorState()
+            .dynamicConfig()
+            .orElseThrow();
+
+    assertThat(stored.stage() + " " + stored.rejected().values()).isEqualTo(expected);
   }
 
   static Stream<Arguments> eventRows() {
@@ -557,6 +620,8 @@ class OutcomeEvaluatorRulesTest {
     private final List<WriteRetry> postponed = new ArrayList<>();
     private final List<List<WriteStep>> unfinishedWork = new ArrayList<>();
     private final List<CircuitBreakerEvent> events = new ArrayList<>();
+    private WriteRetries retries = WriteRetries.NONE;
+    private boolean isTested = true;
     private ReconcileMode mode = new ReconcileMode.Active(List.of());
     private CircuitBreaker breaker = new CircuitBreaker(BreakerClosedState.CLEAN, INPUT, 0);
     private PersistedOperatorState stateAlways = cluster.operatorState();
@@ -597,6 +662,33 @@ class OutcomeEvaluatorRulesTest {
 
     Reconcile mode(ReconcileMode value) {
       mode = value;
+      return this;
+    }
+
+    /** Sets three earlier failures of this write, whose backoff has just ended. */
+    Reconcile retries(PlannedStep step, StepOutcome last) {
+      retries = retries.withWrites(List.of(postponed(step, last).postponed.removeLast()));
+      return failures(3);
+    }
+
+    Reconcile preflightFailed() {
+      Failure failure = new Failure.PodFailed(FailureReason.IMAGE_PULL_FAILED, "no such image");
+      breaker = breaker.failed(INPUT, failure, NOW.minusSeconds(60), CONFIG).next();
+      return this;
+    }
+
+    Reconcile untested() {
+      isTested = false;
+      return waitsFor(Reason.PREFLIGHT_RUNNING);
+    }
+
+    Reconcile awaitsCanary() {
+      return waitsFor(Reason.AWAITING_CANARY_APPROVAL);
+    }
+
+    Reconcile valueRejected() {
+      stateAlways = stateAlways.withDynamicConfig(Optional.of(REJECTED_ROLLOUT));
+      stateOnSuccess = stateAlways;
       return this;
     }
 
@@ -679,9 +771,9 @@ class OutcomeEvaluatorRulesTest {
           new ReconcileDecision(
               cluster.observed(),
               mode,
-              /* specAccepted= */ mode instanceof ReconcileMode.Active,
+              /* specAccepted= */ isTested && mode instanceof ReconcileMode.Active,
               new ReconcilePlan(planned, postponed, unfinishedWork),
-              WriteRetries.NONE,
+              retries,
               breaker,
               events,
               stateAlways,

@@ -18,6 +18,15 @@ public sealed interface AdminCommandOutcome {
   /** There was no usable response. The command may have run, or may still run. */
   record Unknown(String why) implements AdminCommandOutcome {}
 
+  /**
+   * Returns whether the server objects to the value itself. Its other errors, such as an unknown
+   * namespace, depend on the state of the node (server 8.1.2, cfg_info.c).
+   */
+  default boolean rejectsValue() {
+    return this instanceof Rejected(InfoErrorCode code, _)
+        && (code.equals(InfoErrorCode.PARAMETER) || code.equals(InfoErrorCode.UNSPECIFIC));
+  }
+
   /** Converts a response to an outcome. The response is unknown if the server was unreachable. */
   static AdminCommandOutcome of(Reading<InfoResponse<OkResponse>> response) {
     return switch (response) {

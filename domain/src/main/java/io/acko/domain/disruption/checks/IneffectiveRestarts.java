@@ -30,13 +30,14 @@ public final class IneffectiveRestarts {
 
   /**
    * Records each pod that is still outdated after its restart. The entry stays until the pod is up
-   * to date or the pod template changes.
+   * to date, the pod template changes or the user forces a retry.
    */
   public static DisruptionState track(DisruptionState state, SafetyContext context) {
     // Maps the UID of each new, outdated pod to the pod's name. A name therefore occurs once for
     // each restart that had no effect.
     TreeMap<String, String> all = new TreeMap<>(state.ineffectiveRestarts());
-    all.values().removeIf(name -> isResolved(context, name));
+    boolean isForced = context.observed().resource().retryToken().isPresent();
+    all.values().removeIf(name -> isForced || isResolved(context, name));
     state.journal().active().stream()
         .flatMap(current -> current.pods().entrySet().stream())
         .flatMap(
@@ -63,7 +64,7 @@ public final class IneffectiveRestarts {
                     + " was restarted for revision "
                     + pod.revision().name().orElse("")
                     + " and is still outdated. Stop mutating admission from changing its acko.io"
-                    + " annotations or its ConfigMap volume, then delete the pod")
+                    + " annotations or its ConfigMap volume, then run acko force-reconcile")
         .toList();
   }
 

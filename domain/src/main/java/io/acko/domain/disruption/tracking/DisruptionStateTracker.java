@@ -7,6 +7,7 @@ import io.acko.domain.disruption.checks.NodeLossChecks;
 import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.facts.MissingDataFiles;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.Disruption;
@@ -107,17 +108,18 @@ public final class DisruptionStateTracker {
   }
 
   /**
-   * Forgets the rollback of a scale-down once the spec has changed and the StatefulSet has its pod
-   * back.
+   * Forgets the rollback of a scale-down if the spec has changed or a retry is forced, once the
+   * StatefulSet has its pod back.
    */
   private static DisruptionState expireRollback(DisruptionState state, SafetyContext context) {
-    long generation = context.observed().resource().generation();
+    ClusterResource resource = context.observed().resource();
     return state.withScaleDownRollback(
         state
             .scaleDownRollback()
             .filter(
                 rollback ->
-                    rollback.generation() == generation
+                    (rollback.generation() == resource.generation()
+                            && resource.retryToken().isEmpty())
                         || context
                             .topology()
                             .isScaledBelow(rollback.statefulSet(), rollback.replicas())));

@@ -1,6 +1,7 @@
 package io.acko.domain.policy.resources;
 
 import io.acko.domain.disruption.facts.OrderedPodCreation;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
@@ -14,6 +15,7 @@ import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RemovedMembers;
+import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.Milestones;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
@@ -70,7 +72,9 @@ public final class RepairPolicy {
     return PolicyResult.of(steps);
   }
 
-  /** Restores the StatefulSets that were deleted or scaled down manually. */
+  /**
+   * Restores the StatefulSets that were deleted or scaled down manually, or have a rejected value.
+   */
   public static PolicyResult statefulSets(ReconcileContext accepted) {
     if (!isRepairable(accepted) || StatefulSetPolicy.mustNotAddPods(accepted)) {
       return new PolicyResult.InSync();
@@ -90,7 +94,36 @@ public final class RepairPolicy {
         steps.addAll(source.apply(StatefulSetPolicy.statefulSet(source, rack, replicas)));
       }
     }
+    for (RackStatefulSet set : withRejectedValue(accepted)) {
+      steps.addAll(
+          source.apply(
+              StatefulSetPolicy.statefulSet(
+                  source, source.resource().rack(set.id()), set.replicas())));
+    }
     return PolicyResult.of(steps);
+  }
+
+  /**
+   * Returns the StatefulSets that have a value that the running servers have rejected. They and
+   * their ConfigMaps return to the applied spec, because a pod that a drain recreates would
+   * probably not start with that value.
+   */
+  private static List<RackStatefulSet> withRejectedValue(ReconcileContext accepted) {
+    if (accepted
+        .operatorState()
+        .dynamicConfig()
+        .filter(DynamicConfigRollout::isRolledBack)
+        .isEmpty()) {
+      return List.of();
+    }
+    ClusterResource source = source(accepted).resource();
+    return accepted.topology().statefulSets().stream()
+        .filter(
+            set ->
+                set.replicas() == set.retainedReplicas()
+                    && source.spec().rack(set.id()).isPresent())
+        .filter(set -> set.hasTemplateOf(accepted.resource()) && !set.hasTemplateOf(source))
+        .toList();
   }
 
   /**
@@ -225,10 +258,13 @@ public final class RepairPolicy {
 
   private static List<WriteStep> revertedConfigMaps(ReconcileContext accepted) {
     ReconcileContext source = source(accepted);
-    List<ObjectRef> configMaps =
+    Stream<Integer> restored =
         RemovedMembers.of(source.observed()).stream()
             .filter(removed -> reverts(accepted, removed))
-            .map(removed -> source.names().configMap(removed.rack()))
+            .map(RemovedMembers::rack);
+    List<ObjectRef> configMaps =
+        Stream.concat(restored, withRejectedValue(accepted).stream().map(RackStatefulSet::id))
+            .map(source.names()::configMap)
             .toList();
     return configMaps.isEmpty()
         ? List.of()

@@ -92,7 +92,7 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
             + rollback.replicas()
             + " pods, because records were missing after the scale-down: "
             + rollback.missing()
-            + ". Check the data, then revert the scale-down in the spec and request it again");
+            + ". Check the data, then revert the scale-down, or try it again with acko force-reconcile");
   }
 
   /** Deletes the StatefulSet and ConfigMap of a removed rack once it has no pods. */

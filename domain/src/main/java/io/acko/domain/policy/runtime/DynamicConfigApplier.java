@@ -33,8 +33,9 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
     if (waiting.isPresent()) {
       return waiting.get();
     }
+    Optional<DynamicConfigRollout> earlier = context.operatorState().dynamicConfig();
     if (SetConfigSteps.differing(context, plan.targets()).isEmpty()) {
-      return PolicyResult.of(recordHashes());
+      return earlier.isPresent() ? finish() : PolicyResult.of(recordHashes());
     }
 
     return recordRollout(
@@ -45,7 +46,7 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
             mapValues(plan.targets(), target -> target.pod().uid()),
             mapValues(plan.targets(), Target::configHash),
             readings(),
-            new TreeMap<>(),
+            earlier.map(DynamicConfigRollout::rejected).orElseGet(TreeMap::new),
             context.now().truncatedTo(ChronoUnit.MILLIS)));
   }
 
@@ -65,7 +66,7 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
       return recordRollout(
           rollout
               .withStage(DynamicConfigRollout.Stage.RESTORING)
-              .withRejected(SetConfigSteps.rejections(context, differing)));
+              .withRejected(SetConfigSteps.rejections(context, rollout, differing)));
     }
     return SetConfigSteps.unknown(context, plan.targets()).orElseGet(this::finish);
   }
@@ -98,7 +99,7 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
         new DynamicConfigRollout(
             rollout.configHash(),
             rollout.stage(),
-            rollout.attempts(),
+            /* attempts= */ 0,
             servers,
             mapValues(plan.targets(), Target::configHash),
             before,

@@ -1,5 +1,6 @@
 package io.acko.domain.policy.runtime;
 
+import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.api.Provisional;
@@ -12,6 +13,7 @@ import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.policy.rollout.PodRepair;
 import io.acko.domain.policy.safety.RoomReduction;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
+import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.Reason;
 import java.util.List;
@@ -22,7 +24,8 @@ import java.util.Optional;
  *
  * <p>It records the current values, sets the new ones, and reads them back, because the server
  * responds {@code ok} to some values that it treats as 0. A pod's configuration hash changes only
- * after the read-back. If any node rejects the change, all nodes are rolled back.
+ * after the read-back. If any node rejects the change, all nodes are rolled back, and the policy
+ * then fails permanently. It starts again whenever the circuit breaker allows an attempt.
  */
 @Provisional(only = {"new", "evaluate"})
 public final class DynamicConfigPolicy implements ReconcilePolicy {
@@ -31,6 +34,12 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
   public PolicyResult evaluate(ReconcileContext context) {
     Optional<DynamicConfigPlan> plan = context.dynamicConfigPlan();
     Optional<DynamicConfigRollout> rollout = context.operatorState().dynamicConfig();
+    boolean wasRejected =
+        rollout.flatMap(DynamicConfigRollout::rejection).isPresent()
+            && context.resource().isSpecAccepted();
+    if (wasRejected && plan.isEmpty() && isMissingOnPod(context, rollout.get())) {
+      return withoutServer(context, rollout.get());
+    }
     if (rollout.isPresent() && isSuperseded(plan, rollout.get())) {
       return new DynamicConfigRollback(context, rollout.get()).rollBackSuperseded();
     }
@@ -40,7 +49,7 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
     Optional<PolicyResult> wait = awaitAbsentPod(context, plan.get());
     if (wait.isPresent()) {
       // The absent pod may return only through a repair, which a later policy plans.
-      return PodRepair.isPossible(context) ? new PolicyResult.InSync() : wait.get();
+      return !wasRejected && PodRepair.isPossible(context) ? new PolicyResult.InSync() : wait.get();
     }
     DynamicConfigApplier applier = new DynamicConfigApplier(context, plan.get());
     return rollout
@@ -49,9 +58,46 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
                 switch (begun.stage()) {
                   case APPLYING -> applier.advance(begun);
                   case RESTORING -> new DynamicConfigRollback(context, begun).rollBackRejected();
-                  case RESTORED -> new DynamicConfigRollback(context, begun).blockRestarts();
+                  case RESTORED -> applier.begin();
                 })
         .orElseGet(applier::begin);
+  }
+
+  private static boolean isMissingOnPod(ReconcileContext context, DynamicConfigRollout rollout) {
+    return rollout.desiredHashes().entrySet().stream()
+        .anyMatch(
+            desired ->
+                context
+                    .observed()
+                    .pod(desired.getKey())
+                    .filter(pod -> pod.revision().configHash().equals(desired.getValue()))
+                    .isEmpty());
+  }
+
+  /**
+   * Handles the retry of a rejected change that cannot be sent to any server. At first, that is
+   * because the StatefulSets still have the previous configuration. If it stays so, the rejection
+   * stands, because the only other way to try the value would be to restart a pod with it.
+   */
+  private static PolicyResult withoutServer(
+      ReconcileContext context, DynamicConfigRollout rollout) {
+    boolean isWritten =
+        context.topology().statefulSets().stream()
+            .filter(set -> set.rack().isPresent())
+            .allMatch(
+                set ->
+                    set.isObserved()
+                        && DesiredRevision.of(set.object())
+                            .configHash()
+                            .equals(
+                                ServerConfig.of(context.spec(), set.rack().orElseThrow())
+                                    .hash(context.names())));
+    return isWritten
+        ? new DynamicConfigRollback(context, rollout).rollBackRejected()
+        : PolicyResult.waitFor(
+            Reason.APPLYING_DYNAMIC_CONFIG,
+            "Trying the rejected configuration again",
+            SetConfigSteps.SOON);
   }
 
   /**

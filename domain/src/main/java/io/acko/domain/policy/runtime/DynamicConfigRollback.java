@@ -6,7 +6,6 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.state.dynamicconfig.ConfigDrift;
 import io.acko.domain.status.DynamicConfigRollout;
-import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Reason;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,46 +18,31 @@ record DynamicConfigRollback(ReconcileContext context, DynamicConfigRollout roll
    * Rolls back a change that the spec no longer requests, and then discards its stored progress.
    */
   PolicyResult rollBackSuperseded() {
-    return rollout.stage() == DynamicConfigRollout.Stage.RESTORED
-        ? store(context.operatorState().withDynamicConfig(Optional.empty()))
-        : restoreThenStore(context.operatorState().withDynamicConfig(Optional.empty()));
+    return restore().orElseGet(this::discard);
   }
 
-  /** Rolls back a rejected change and records it as rejected. */
+  /** Rolls back a rejected change, and then fails, which opens the circuit breaker. */
   PolicyResult rollBackRejected() {
-    return restoreThenStore(
-        context
-            .operatorState()
-            .withDynamicConfig(
-                Optional.of(rollout.withStage(DynamicConfigRollout.Stage.RESTORED))));
+    return restore()
+        .or(() -> rollout.rejection().map(PolicyResult.Fail::new))
+        .orElseGet(this::discard);
   }
 
   /**
-   * Blocks restarts, so that a rejected configuration is not tried on a starting node. If a pod is
-   * unhealthy, the rolling restart may proceed to repair it.
+   * Sends the previous values to the nodes that report other values. Returns nothing once no value
+   * differs or is unknown.
    */
-  PolicyResult blockRestarts() {
-    boolean broken = context.observed().pods().stream().anyMatch(pod -> !pod.server().isServing());
-    return broken
-        ? new PolicyResult.InSync()
-        : PolicyResult.waitFor(
-            Reason.DYNAMIC_CONFIG_REJECTED,
-            "Aerospike rejected the dynamic configuration change, and the previous values"
-                + " were restored. Correct spec.aerospikeConfig, or set "
-                + "spec.enableDynamicConfigUpdate to false to apply it with a rolling restart");
-  }
-
-  /**
-   * Sends the previous values to the nodes that report other values. Stores the state {@code after}
-   * only in a reconcile in which no value differs or is unknown.
-   */
-  private PolicyResult restoreThenStore(PersistedOperatorState after) {
+  private Optional<PolicyResult> restore() {
     List<ConfigDrift> drifts = ConfigDrift.of(context.observed(), rollout);
+    return drifts.isEmpty() || rollout.stage() == DynamicConfigRollout.Stage.RESTORED
+        ? Optional.empty()
+        : Optional.of(restore(drifts));
+  }
+
+  private PolicyResult restore(List<ConfigDrift> drifts) {
     List<ConfigDrift> known = drifts.stream().filter(drift -> drift.actual().isPresent()).toList();
     if (known.isEmpty()) {
-      return drifts.isEmpty()
-          ? store(after)
-          : SetConfigSteps.waiting(drifts.stream().map(ConfigDrift::text).toList());
+      return SetConfigSteps.waiting(drifts.stream().map(ConfigDrift::text).toList());
     }
     List<WriteStep> steps = new ArrayList<>();
     for (String pod : known.stream().map(ConfigDrift::pod).distinct().toList()) {
@@ -83,12 +67,12 @@ record DynamicConfigRollback(ReconcileContext context, DynamicConfigRollout roll
             : restoring);
   }
 
-  private PolicyResult store(PersistedOperatorState after) {
+  private PolicyResult discard() {
     return new PolicyResult.Wait(
         new WaitReason(
             Reason.APPLYING_DYNAMIC_CONFIG,
             "The previous configuration has been restored on all Aerospike nodes",
             Optional.of(SetConfigSteps.SOON)),
-        Optional.of(after));
+        Optional.of(context.operatorState().withDynamicConfig(Optional.empty())));
   }
 }

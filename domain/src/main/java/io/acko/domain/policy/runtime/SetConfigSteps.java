@@ -55,10 +55,17 @@ final class SetConfigSteps {
         .isPresent();
   }
 
-  /** Describes the rejected settings of each pod. */
+  /**
+   * Describes why these pods lack their values. An error of a server is the best evidence. Without
+   * one, the servers have answered {@code ok} but report other values.
+   */
   static SortedMap<String, String> rejections(
-      ReconcileContext context, SortedMap<String, Target> differing) {
-    SortedMap<String, String> messages = new TreeMap<>();
+      ReconcileContext context, DynamicConfigRollout rollout, SortedMap<String, Target> differing) {
+    SortedMap<String, String> messages = new TreeMap<>(rollout.rejected());
+    messages.keySet().retainAll(differing.keySet());
+    if (!messages.isEmpty()) {
+      return messages;
+    }
     differing.forEach(
         (pod, target) ->
             messages.put(
@@ -66,7 +73,7 @@ final class SetConfigSteps {
                 target.settings().stream()
                     .filter(setting -> differs(context, pod, setting))
                     .map(setting -> setting.displayName() + " " + setting.value())
-                    .collect(Collectors.joining(", "))));
+                    .collect(Collectors.joining(", ", pod + " did not apply ", ""))));
     return messages;
   }
 

@@ -4,6 +4,7 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.topology.PodFailures;
+import io.acko.domain.status.DynamicConfigRollout;
 
 /**
  * Fails the reconcile permanently if a pod already has the desired image and configuration, and its
@@ -17,6 +18,14 @@ public final class ServerRejectionPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
+    // An open breaker would leave an unfinished dynamic change on some nodes.
+    if (context
+        .operatorState()
+        .dynamicConfig()
+        .filter(rollout -> rollout.stage() != DynamicConfigRollout.Stage.RESTORED)
+        .isPresent()) {
+      return new PolicyResult.InSync();
+    }
     return context.observed().pods().stream()
         .flatMap(pod -> PodFailures.rejection(context.observed(), pod).stream())
         .findFirst()

@@ -8,6 +8,7 @@ import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedMembers;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.DynamicConfigRollout;
 import java.util.Collection;
 import java.util.List;
 
@@ -47,9 +48,15 @@ final class AcceptedSpecTracker {
     if (!hasEvidence) {
       return before.milestones().acceptedSpecFails();
     }
+    boolean isRejected =
+        input
+            .operatorState()
+            .dynamicConfig()
+            .filter(DynamicConfigRollout::isRolledBack)
+            .isPresent();
     // The last condition prevents a return to the applied spec if that would truncate or drop data
     // files that now hold records.
-    return (isUnwritten(accepted, applied) || failsOnPod(accepted, applied))
+    return (isRejected || isUnwritten(accepted, applied) || failsOnPod(accepted, applied))
         && RevertedStorage.find(applied, RecordHolders.mayHoldOnlyCopy(input.safety()))
             .findAny()
             .isEmpty();

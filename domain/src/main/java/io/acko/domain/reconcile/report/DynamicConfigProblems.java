@@ -7,28 +7,19 @@ import io.acko.domain.status.Reason;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Describes a dynamic configuration change that failed. */
+/** Describes a dynamic configuration change whose rollback fails. */
 final class DynamicConfigProblems {
   private DynamicConfigProblems() {}
 
-  /** Returns the failure if the change was rolled back or its rollback has failed. */
+  /** Returns the problem once a second attempt to restore the previous values is needed. */
   static Optional<Problem> of(StatusInput input) {
     return input
         .operatorState()
         .dynamicConfig()
-        .flatMap(
+        .filter(
             rollout ->
-                switch (rollout.stage()) {
-                  case APPLYING -> Optional.empty();
-                  case RESTORING ->
-                      rollout.attempts() > 1 ? rollbackFailed(input, rollout) : Optional.empty();
-                  case RESTORED ->
-                      Optional.of(
-                          new Problem(
-                              Reason.DYNAMIC_CONFIG_REJECTED,
-                              "The dynamic configuration change was rolled back: "
-                                  + rejections(rollout)));
-                });
+                rollout.stage() == DynamicConfigRollout.Stage.RESTORING && rollout.attempts() > 1)
+        .flatMap(rollout -> rollbackFailed(input, rollout));
   }
 
   private static Optional<Problem> rollbackFailed(StatusInput input, DynamicConfigRollout rollout) {
@@ -43,13 +34,5 @@ final class DynamicConfigProblems {
                 Reason.ROLLBACK_FAILED,
                 "The rollback of a dynamic configuration change failed and is being retried: "
                     + drift));
-  }
-
-  private static String rejections(DynamicConfigRollout rollout) {
-    return rollout.rejected().isEmpty()
-        ? "not all Aerospike nodes applied it"
-        : rollout.rejected().entrySet().stream()
-            .map(entry -> entry.getKey() + " did not apply " + entry.getValue())
-            .collect(Collectors.joining("; "));
   }
 }

@@ -88,7 +88,8 @@ public final class RolloutEvents {
                   EventFactory.transition(Severity.NORMAL, deferral.get(), wait.message(), before))
           .ifPresent(events::add);
     }
-    if (isRollingBack(after) && !isRollingBack(before)) {
+    // A trial of the circuit breaker repeats no warning.
+    if (isRollingBack(after) && !isRollingBack(before) && before.breaker().opening().isEmpty()) {
       events.add(
           EventFactory.transition(
               Severity.WARNING,

@@ -68,7 +68,8 @@ public final class OperationProgress {
 
   /**
    * Returns the state with the operation updated, or removed if the spec requests no operation. A
-   * finished operation does not change.
+   * finished operation does not change, except that a forced retry continues a failed one with the
+   * pods that it has not completed.
    */
   public static PersistedOperatorState update(
       PersistedOperatorState operatorState, ObservedCluster observed, Instant now) {
@@ -83,7 +84,9 @@ public final class OperationProgress {
                           .operation()
                           .filter(one -> one.id().equals(request.id()))
                           .orElseGet(() -> OperationState.started(request.id(), request.kind()));
-                  return run.isInProgress()
+                  boolean isRetried =
+                      run.stage() == Stage.ERROR && observed.resource().retryToken().isPresent();
+                  return run.isInProgress() || isRetried
                       ? new OperationProgress(request, run, observed, operatorState, now).after(run)
                       : run;
                 }));

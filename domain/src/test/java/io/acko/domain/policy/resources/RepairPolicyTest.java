@@ -21,6 +21,7 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.Milestones;
 import io.acko.domain.status.Problem;
@@ -59,6 +60,16 @@ class RepairPolicyTest {
         restores("nothing is missing", () -> running(OLD)),
         restores("deleted", () -> deleted(running(OLD), 0), "demo-0: 3 pods, old spec"),
         restores("scaled down", () -> scaledDown(running(OLD)), "demo-0: scale to 3"),
+        restores("a rollout has failed", () -> failed(rollingOut(NEW))),
+        restores(
+            "the servers have rejected a value",
+            () -> rejected(failed(rollingOut(NEW))),
+            "demo-0: 3 pods, old spec"),
+        restores("a server runs with the rejected value", () -> rejected(rollingOut(NEW))),
+        restores(
+            "scaled down after a rejected value",
+            () -> scaledDown(rejected(failed(rollingOut(NEW)))),
+            "demo-0: 3 pods, old spec"),
         restores(
             "deleted, and the current spec is not accepted",
             () -> deleted(running(OLD), 0).withUnappliedSpec(NEW),
@@ -408,6 +419,20 @@ class RepairPolicyTest {
 
   private static ClusterSpec with(ClusterSpec spec, String fields) {
     return ClusterSpec.read(spec.document().overlaidBy(Doc.of(fields)));
+  }
+
+  private static TestCluster rejected(TestCluster cluster) {
+    DynamicConfigRollout rollout =
+        new DynamicConfigRollout(
+            "hash",
+            DynamicConfigRollout.Stage.RESTORED,
+            0,
+            new TreeMap<>(),
+            new TreeMap<>(),
+            new TreeMap<>(),
+            new TreeMap<>(Map.of(POD, "error")),
+            cluster.now());
+    return cluster.operatorState(cluster.operatorState().withDynamicConfig(Optional.of(rollout)));
   }
 
   private static ReconcileContext accepted(TestCluster cluster) {

@@ -14,6 +14,7 @@ import static io.acko.domain.policy.rollout.Operations.withoutOperation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.TestCluster;
+import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ServerContainerState;
@@ -28,6 +29,7 @@ import io.acko.domain.status.LastRestart;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.OperationState.Stage;
 import io.acko.domain.status.RestartReason;
+import io.acko.domain.status.RetryOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -247,6 +249,10 @@ class OnDemandRestartPolicyTest {
     assertThat(run(cluster).message())
         .contains("demo-0-2 failed to start")
         .doesNotContain("not restarted");
+    assertThat(RetryOutcome.of(cluster.status())).isInstanceOf(RetryOutcome.Failed.class);
+
+    cluster.annotate(ForceRetryAnnotation.ANNOTATION, "true").reconcile();
+    assertThat(run(cluster).pendingPods()).as("after a forced retry").containsOnlyKeys("demo-0-2");
   }
 
   @Test

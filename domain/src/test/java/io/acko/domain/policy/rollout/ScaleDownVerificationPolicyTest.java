@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.HostAndPort;
+import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
@@ -87,7 +88,9 @@ class ScaleDownVerificationPolicyTest {
     assertThat(cluster.status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow().reason())
         .isEqualTo("ScaleDownRolledBack");
     assertThat(cluster.status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow().message())
-        .contains("revert the scale-down in the spec");
+        .contains("revert the scale-down", "acko force-reconcile");
+    assertThat(rescale(cluster.copy().annotate(ForceRetryAnnotation.ANNOTATION, "true")).replicas())
+        .isEqualTo(4);
 
     cluster.withSpec(TestCluster.spec(4));
     assertThat(rescale(cluster).replicas()).as("a spec change allows a retry").isEqualTo(4);

@@ -28,6 +28,7 @@ import io.acko.domain.status.DynamicConfigChange;
 import io.acko.domain.status.DynamicConfigRollout.Stage;
 import io.acko.domain.status.DynamicConfigStatus;
 import io.acko.domain.status.PodStatus;
+import io.acko.domain.status.RetryOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -234,7 +235,7 @@ class DynamicConfigPolicyTest {
     refusing.add("demo-0-1");
     runScenario(cluster, 12);
 
-    assertThat(degraded(cluster).reason()).isEqualTo("DynamicConfigRejected");
+    assertThat(cluster.status().phase()).contains(ClusterPhase.BACKOFF_ACTIVE);
     assertThat(changes(cluster)).containsOnly(List.of());
   }
 
@@ -259,6 +260,7 @@ class DynamicConfigPolicyTest {
     for (StepOutcome hindrance :
         List.of(
             new StepOutcome.Failed(new Failure.NoResponse(FailureReason.TIMEOUT, "the last look")),
+            new StepOutcome.Deferred("no response", SOON),
             new StepOutcome.Conflict("no lease"))) {
       TestCluster cluster = wanting(world(true));
       for (int run = 0; run < 6; run++) {
@@ -300,16 +302,14 @@ class DynamicConfigPolicyTest {
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("15000"));
     assertThat(cluster.operatorState().dynamicConfig().orElseThrow().stage())
         .isEqualTo(Stage.RESTORED);
-    assertThat(degraded(cluster))
-        .satisfies(
-            condition -> {
-              assertThat(condition.status()).isEqualTo(Status.TRUE);
-              assertThat(condition.reason()).isEqualTo("DynamicConfigRejected");
-              assertThat(condition.message())
-                  .contains("demo-0-1 did not apply proto-fd-max 20000")
-                  .doesNotContain("demo-0-0", "demo-0-2");
-            });
-    assertThat(cluster.status().phaseReason()).contains("enableDynamicConfigUpdate");
+    assertThat(cluster.status().breaker().opening().orElseThrow().reason())
+        .isEqualTo(FailureReason.REJECTED_BY_AEROSPIKE);
+    assertThat(cluster.status().breaker().message())
+        .contains("demo-0-1 did not apply proto-fd-max 20000")
+        .doesNotContain("demo-0-0", "demo-0-2");
+    assertThat(cluster.status().condition(ConditionType.DYNAMIC_CONFIG_DEGRADED)).isEmpty();
+    assertThat(cluster.observed().configMapEntry(0, "aerospike.conf").orElseThrow())
+        .doesNotContain("proto-fd-max 20000");
     assertThat(statuses(cluster))
         .containsExactly(
             Optional.empty(), Optional.of(DynamicConfigStatus.FAILED), Optional.empty());
@@ -328,7 +328,7 @@ class DynamicConfigPolicyTest {
     runScenario(cluster, 14);
     assertThat(cluster.podNames().stream().map(pod -> cluster.pod(pod).setting(LOG)))
         .containsExactly("any=info,hb=debug", "any=info", "any=info");
-    assertThat(degraded(cluster).message())
+    assertThat(cluster.status().breaker().message())
         .contains("demo-0-1 did not apply log sink 0 levels any=warning,rw=debug");
     assertThat(ofKind(WriteStep.RestartPod.class)).isEmpty();
   }
@@ -376,10 +376,12 @@ class DynamicConfigPolicyTest {
                   .contains("demo-0-2 has proto-fd-max 20000 instead of 15000")
                   .doesNotContain("demo-0-0", "demo-0-1");
             });
+    assertThat(cluster.status().phase()).contains(ClusterPhase.CONFIG_DEGRADED);
+    assertThat(RetryOutcome.of(cluster.status())).isInstanceOf(RetryOutcome.Failed.class);
     stuck.clear();
     runScenario(cluster, 3);
     assertThat(cluster.pod("demo-0-2").setting(FILES)).isEqualTo("15000");
-    assertThat(degraded(cluster).reason()).isEqualTo("DynamicConfigRejected");
+    assertThat(cluster.status().phase()).contains(ClusterPhase.BACKOFF_ACTIVE);
   }
 
   @Test
@@ -558,14 +560,52 @@ class DynamicConfigPolicyTest {
     assertThat(ofKind(WriteStep.RestartPod.class)).isNotEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"1", "3"})
+  void trialRestartsNoBrokenPodWithTheRejectedValue(int broken) {
+    TestCluster cluster = rejected();
+    cluster.podNames().stream()
+        .limit(broken)
+        .forEach(
+            pod -> cluster.pod(pod).down("CrashLoopBackOff").server(ServerContainerState.ENDED));
+
+    runScenario(cluster.later(Duration.ofHours(1)), 12);
+
+    assertThat(all).noneMatch(WriteStep::removesPod);
+    assertThat(cluster.status().breaker().opening().orElseThrow().failedTrials()).isEqualTo(1);
+  }
+
   @Test
-  void repairsUnhealthyPodDespiteRejection() {
+  void trialClosesTheBreakerOnlyAfterTheReadBack() {
+    TestCluster cluster = rejected().later(Duration.ofHours(1));
+    refusing.clear();
+
+    for (int i = 0; i < 10 && !cluster.status().breaker().isClean(); i++) {
+      runScenario(cluster, 1);
+    }
+
+    assertThat(cluster.status().breaker().isClean()).isTrue();
+    assertThat(ofKind(WriteStep.RecordConfigHash.class)).hasSize(3);
+  }
+
+  @Test
+  void breakerQuotesTheServerAndBlamesNoNodeThatWasNotAsked() {
+    TestCluster cluster = wanting(world(true));
+    for (int i = 0; i < 6; i++) {
+      cluster
+          .later(SOON)
+          .reconcile(new StepOutcome.Deferred("too high", SOON, /* rejected= */ true));
+    }
+
+    assertThat(cluster.status().breaker().message()).endsWith("rolled back: too high");
+    assertThat(statuses(cluster)).containsOnlyOnce(Optional.of(DynamicConfigStatus.FAILED));
+  }
+
+  private TestCluster rejected() {
     TestCluster cluster = wanting(world(true));
     refusing.add("demo-0-1");
     runScenario(cluster, 14);
-    cluster.pod("demo-0-2").down("CrashLoopBackOff").server(ServerContainerState.ENDED);
-    runScenario(cluster, 4);
-    assertThat(all).anyMatch(step -> step instanceof WriteStep.Delete);
+    return cluster;
   }
 
   @Test

@@ -11,12 +11,9 @@ import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.reconcile.report.RemediationHints;
 import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition;
-import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Problem;
-import io.acko.domain.status.Reason;
+import io.acko.domain.status.RetryOutcome;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -62,34 +59,25 @@ final class ForceRetryWaiter {
       return Optional.empty();
     }
     ClusterStatus status = StatusMapping.read(object.map("status"));
-    if (!status.breaker().isClean()) {
-      return Optional.of(new Result(FAILED, "failed again" + failure(status.breaker())));
-    }
-    Optional<Problem> blocked = status.problem(Category.BLOCKED);
-    if (blocked.isPresent()) {
-      return Optional.of(
-          new Result(
-              BLOCKED,
-              "is blocked (" + blocked.get().reason().text() + "): " + blocked.get().message()));
-    }
     state = ProgressPrinter.reason(status);
-    if (precedesAttempt(status)) {
-      printer.show(elapsed, state);
-      return Optional.empty();
-    }
-    return Optional.of(
-        new Result(0, "was reconciled, and its circuit breaker is closed. " + state));
-  }
-
-  /**
-   * Returns whether the operator is still preparing a change: it is testing the change in a
-   * preflight pod, or has recorded a disruption, such as a pod restart, that it must still confirm.
-   * Both come before the step that may have failed earlier, so the retry has no result yet.
-   */
-  private static boolean precedesAttempt(ClusterStatus status) {
-    Optional<String> activity = status.condition(ConditionType.RECONCILING).map(Condition::reason);
-    return activity.equals(Optional.of(Reason.PREFLIGHT_RUNNING.text()))
-        || status.operatorState().journal().recorded().isPresent();
+    return switch (RetryOutcome.of(status)) {
+      case RetryOutcome.Failed(String message) ->
+          Optional.of(
+              new Result(
+                  FAILED,
+                  "failed again"
+                      + (status.breaker().isClean() ? ": " + message : failure(status.breaker()))));
+      case RetryOutcome.Blocked(Problem cause) ->
+          Optional.of(
+              new Result(
+                  BLOCKED, "is blocked (" + cause.reason().text() + "): " + cause.message()));
+      case RetryOutcome.Pending _ -> {
+        printer.show(elapsed, state);
+        yield Optional.empty();
+      }
+      case RetryOutcome.Succeeded _ ->
+          Optional.of(new Result(0, "was reconciled, and its circuit breaker is closed. " + state));
+    };
   }
 
   private String failure(CircuitBreaker breaker) {

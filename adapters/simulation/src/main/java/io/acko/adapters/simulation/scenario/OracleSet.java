@@ -19,6 +19,7 @@ import io.acko.adapters.simulation.oracle.ExemptionOracle;
 import io.acko.adapters.simulation.oracle.FaultToleranceOracle;
 import io.acko.adapters.simulation.oracle.FencingOracle;
 import io.acko.adapters.simulation.oracle.FittingChangeOracle;
+import io.acko.adapters.simulation.oracle.ForcedRetryOracle;
 import io.acko.adapters.simulation.oracle.HistoryOracle;
 import io.acko.adapters.simulation.oracle.HolderTracker;
 import io.acko.adapters.simulation.oracle.IdempotenceOracle;
@@ -133,6 +134,7 @@ public final class OracleSet {
         new PermanentFailureOracle(env.operator().clock(), views, violations),
         new TransientFailureOracle(env.operator().clock(), delayedWrite, views, violations),
         new BreakerExitOracle(engine, store, views, violations),
+        new ForcedRetryOracle(violations),
         new EventDedupOracle(engine, violations),
         new NoExceptionOracle(violations),
         new OneDisruptionOracle(store, env.aerospike(), violations),

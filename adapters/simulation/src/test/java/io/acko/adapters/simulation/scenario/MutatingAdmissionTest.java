@@ -155,7 +155,7 @@ class MutatingAdmissionTest {
         .contains("RestartIneffective");
 
     installed.set(false);
-    cluster.deletePod("demo-0-1");
+    cluster.forceRetry();
     assertCompletesWithNewPods(2);
     assertThat(cluster.status().operatorState().disruption().ineffectiveRestarts()).isEmpty();
   }
