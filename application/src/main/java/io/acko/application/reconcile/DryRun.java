@@ -1,5 +1,6 @@
 package io.acko.application.reconcile;
 
+import io.acko.domain.admission.ImmutableFieldEdits;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.plan.PlannedStep;
@@ -42,6 +43,18 @@ final class DryRun {
             || objects.stream().map(WriteStep::target).anyMatch(ObjectNames::isPreflightPod)
         ? objects
         : List.of();
+  }
+
+  /** Returns the rejections after {@link ImmutableFieldEdits} has examined each of them. */
+  static List<IoResponse.Rejection> explained(
+      ReconcileDecision decision, List<IoResponse.Rejection> rejections) {
+    return rejections.stream()
+        .map(
+            one ->
+                new IoResponse.Rejection(
+                    one.object(),
+                    ImmutableFieldEdits.explain(decision, one.object(), one.failure())))
+        .toList();
   }
 
   /**

@@ -226,7 +226,8 @@ public final class ReconcileRun {
     IoRequest request = new IoRequest.DryRunApply(resource(decision), objects);
     return objects.isEmpty()
         ? List.of()
-        : requests.call(request, IoResponse.DryRunCompleted.class).rejections();
+        : DryRun.explained(
+            decision, requests.call(request, IoResponse.DryRunCompleted.class).rejections());
   }
 
   /**

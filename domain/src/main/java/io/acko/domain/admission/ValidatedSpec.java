@@ -6,6 +6,8 @@ import io.acko.domain.failure.Severity;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +16,9 @@ import java.util.Set;
 
 /** The findings of all validation rules for the spec of a cluster. */
 public record ValidatedSpec(List<ValidationFinding> findings) {
+  private static final Set<String> IMMUTABLE_FIELD_RULES =
+      Set.of("claim-changed", "pod-management-changed");
+
   public ValidatedSpec {
     findings = List.copyOf(findings);
   }
@@ -94,6 +99,20 @@ public record ValidatedSpec(List<ValidationFinding> findings) {
     return RuleCatalog.findings(after).stream()
         .filter(one -> one.rule().equals(finding.rule()) && one.path().equals(finding.path()))
         .anyMatch(one -> ratchet.apply(one, after.effective()).severity().isError());
+  }
+
+  /**
+   * Drops the errors about immutable fields if the StatefulSets already have the values of the
+   * spec. The status can record an edit that never reached a StatefulSet, and the user must be able
+   * to revert that edit.
+   */
+  public ValidatedSpec allowingRevert(ClusterSpec spec, ObservedCluster observed) {
+    List<ValidationFinding> others =
+        findings.stream().filter(one -> !IMMUTABLE_FIELD_RULES.contains(one.rule())).toList();
+    return others.size() < findings.size()
+            && ImmutableFieldEdits.matchesStatefulSets(spec, observed)
+        ? new ValidatedSpec(others)
+        : this;
   }
 
   /** Returns the findings that do not stop the reconcile of a running cluster. */

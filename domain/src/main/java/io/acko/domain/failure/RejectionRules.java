@@ -33,6 +33,9 @@ public final class RejectionRules {
   private static final Pattern INTRODUCTION =
       Pattern.compile("^(?:[\\w.]+(?: \"[^\"]*\")? is forbidden: |Internal error occurred: )");
 
+  /** The start of the message for an object that fails the API server's validation. */
+  private static final Pattern INVALID = Pattern.compile("[\\w.]+ \"[^\"]*\" is invalid: ");
+
   private static final List<Wording> WORDINGS =
       List.of(
           wording(FailureReason.WEBHOOK_DENIED, "admission webhook \"[^\"]*\" denied the request"),
@@ -101,6 +104,29 @@ public final class RejectionRules {
         .filter(wording -> wording.start().matcher(words).lookingAt())
         .map(Wording::reason)
         .findFirst();
+  }
+
+  /**
+   * Returns the reason for an error that a Kubernetes controller quotes in an event. The event has
+   * neither the request nor the status code, so the reason is never a permanent one.
+   */
+  public static FailureReason classifyQuoted(String message) {
+    return recognize(message).orElseGet(() -> generalReasonOfQuoted(message));
+  }
+
+  private static FailureReason generalReasonOfQuoted(String message) {
+    if (message.startsWith("Internal error occurred: ")) {
+      return FailureReason.API_SERVER_ERROR;
+    }
+    return INVALID.matcher(message).lookingAt()
+        ? FailureReason.OBJECT_INVALID
+        : FailureReason.UNRECOGNIZED_REJECTION;
+  }
+
+  /** Returns whether the API server refused to change an immutable field of a StatefulSet. */
+  public static boolean isImmutableFieldError(Failure failure) {
+    return failure.reason() == FailureReason.OBJECT_INVALID
+        && failure.message().contains(SentFields.STATEFUL_SET_CHANGED);
   }
 
   private static Optional<Rejection> waiting(ApiAnswer answer) {

@@ -59,11 +59,11 @@ record SentFields(JsonObject body) {
       Pattern.compile("(?i)disallowed by cluster policy|feature[- ]?gate");
 
   /**
-   * The error for a change to an immutable field of a StatefulSet. It does not name the field. A
-   * mutating webhook is the likely cause, because the operator's validation already rejects spec
-   * changes that would cause this error.
+   * The error for a change to an immutable field of a StatefulSet. It does not name the field, and
+   * a mutating webhook can be the cause. Only a comparison with the existing StatefulSet can show
+   * that the spec is at fault, see {@code ImmutableFieldEdits}.
    */
-  private static final String STATEFUL_SET_CHANGED = "Forbidden: updates to statefulset spec";
+  static final String STATEFUL_SET_CHANGED = "Forbidden: updates to statefulset spec";
 
   /** Returns whether the fields that were sent are enough to cause this error. */
   boolean explain(ApiAnswer.Cause cause) {

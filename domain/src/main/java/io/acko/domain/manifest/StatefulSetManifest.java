@@ -16,6 +16,7 @@ import io.acko.domain.spec.VolumeSource;
 import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.topology.PodProfile;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -60,10 +61,10 @@ public final class StatefulSetManifest {
   /**
    * The {@code volumeClaimTemplates} of a rack.
    *
-   * <p>The templates are immutable. In an existing StatefulSet, they therefore keep their labels,
-   * annotations and size, and the operator updates each PVC instead. The operator does not recreate
-   * the StatefulSet for such a change, because that would leave its pods without a controller for a
-   * moment.
+   * <p>The templates are immutable. In an existing StatefulSet, they therefore keep their order,
+   * labels, annotations and size, and the operator updates each PVC instead. The operator does not
+   * recreate the StatefulSet for such a change, because that would leave its pods without a
+   * controller for a moment.
    */
   public static JsonArray claimTemplates(
       ClusterResource owner, Rack rack, Optional<ObservedObject> existing, PodProfile profile) {
@@ -95,13 +96,23 @@ public final class StatefulSetManifest {
         templates.add(claimTemplate(metadata.build(), pvc, size));
       }
     }
+    List<String> order =
+        existing.stream()
+            .flatMap(set -> set.body().objects("spec", "volumeClaimTemplates"))
+            .map(StatefulSetManifest::name)
+            .toList();
+    templates.sort(Comparator.comparingInt(template -> order.indexOf(name(template.asMap()))));
     return JsonArray.of(templates);
+  }
+
+  private static String name(JsonObject template) {
+    return template.text("metadata", "name").orElse("");
   }
 
   private static Optional<JsonObject> claimTemplate(ObservedObject set, String volume) {
     return set.body()
         .objects("spec", "volumeClaimTemplates")
-        .filter(template -> template.text("metadata", "name").equals(Optional.of(volume)))
+        .filter(template -> name(template).equals(volume))
         .findFirst();
   }
 

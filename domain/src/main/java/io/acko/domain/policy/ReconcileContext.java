@@ -121,9 +121,11 @@ public record ReconcileContext(
       return new ValidatedSpec(List.of());
     }
     ClusterResource validated = isHibernating() ? resource().asRequested() : resource();
-    return cache.get(
-        new Computation.Validation(
-            validated.withoutObservedState(), UnusedStorage.racks(observed())));
+    return cache
+        .get(
+            new Computation.Validation(
+                validated.withoutObservedState(), UnusedStorage.racks(observed())))
+        .allowingRevert(validated.spec(), observed());
   }
 
   /** Returns the replication factors that a node would start with from a ConfigMap. */

@@ -197,7 +197,8 @@ public final class ReconcilePlanner {
   /** Completes a reconcile with the cache that its plan used. */
   public ReconcileResult complete(
       ReconcileDecision decision, List<StepOutcome> outcomes, Instant now, ComputationCache cache) {
-    return outcomeEvaluator.evaluate(decision, outcomes, now, cache);
+    return outcomeEvaluator.evaluate(
+        decision, StepOutcomes.explained(decision, outcomes), now, cache);
   }
 
   /**

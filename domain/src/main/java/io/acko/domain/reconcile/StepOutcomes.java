@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile;
 
+import io.acko.domain.admission.ImmutableFieldEdits;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.plan.PlannedStep;
@@ -8,6 +9,7 @@ import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectNames;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +26,19 @@ final class StepOutcomes {
     return outcomes.stream()
         .flatMap(outcome -> outcome.countedFailure().stream())
         .min(Comparator.comparing(failure -> failure.kind() != FailureKind.PERMANENT));
+  }
+
+  /** Returns the outcomes after {@link ImmutableFieldEdits} has examined each failure. */
+  static List<StepOutcome> explained(ReconcileDecision decision, List<StepOutcome> outcomes) {
+    List<WriteStep> steps = decision.plan().inRunOrder(outcomes);
+    List<StepOutcome> explained = new ArrayList<>(outcomes);
+    for (int i = 0; i < Math.min(steps.size(), outcomes.size()); i++) {
+      if (outcomes.get(i) instanceof StepOutcome.Failed(Failure failure)) {
+        Failure cause = ImmutableFieldEdits.explain(decision, steps.get(i).target(), failure);
+        explained.set(i, new StepOutcome.Failed(cause));
+      }
+    }
+    return explained;
   }
 
   /** Returns the outcomes that concern the cluster as a whole, which excludes monitoring. */

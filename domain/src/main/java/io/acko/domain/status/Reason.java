@@ -1,5 +1,6 @@
 package io.acko.domain.status;
 
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.ApiEnum;
 import java.util.Optional;
 
@@ -9,7 +10,8 @@ import java.util.Optional;
  * Category}.
  *
  * <p>The arguments of each constant are its name in the API, its category, what it means, and what
- * the user should do.
+ * the user should do. A pod failure that is also a {@link FailureReason} takes its texts from
+ * there.
  */
 public enum Reason implements ApiEnum {
   RECORDS_MAY_BE_LOST(
@@ -268,26 +270,10 @@ public enum Reason implements ApiEnum {
       Category.BLOCKED,
       "the operator has never observed the complete cluster, so it does not know whether Aerospike nodes were lost earlier",
       "bring all Aerospike nodes up once, or delete the failed pod manually"),
-  REJECTED_BY_AEROSPIKE(
-      "RejectedByAerospike",
-      Category.POD,
-      "the Aerospike server rejects its configuration at startup; the message quotes the server",
-      "correct spec.aerospikeConfig or the rack's override"),
-  OOM_KILLED(
-      "OOMKilled",
-      Category.POD,
-      "a container was killed because it ran out of memory",
-      "raise the memory limit of the container"),
-  IMAGE_PULL_FAILED(
-      "ImagePullFailed",
-      Category.POD,
-      "the image of a container cannot be pulled",
-      "check the image name and imagePullSecrets; kubectl describe pod shows the registry's response"),
-  MOUNT_FAILED(
-      "MountFailed",
-      Category.POD,
-      "a volume of a pod cannot be mounted",
-      "check the pod's PVCs, Secrets and ConfigMaps; kubectl describe pod names the volume"),
+  REJECTED_BY_AEROSPIKE(FailureReason.REJECTED_BY_AEROSPIKE, Category.POD),
+  OOM_KILLED(FailureReason.OOM_KILLED, Category.POD),
+  IMAGE_PULL_FAILED(FailureReason.IMAGE_PULL_FAILED, Category.POD),
+  MOUNT_FAILED(FailureReason.MOUNT_FAILED, Category.POD),
   LIVENESS_PROBE_FAILED(
       "LivenessProbeFailed",
       Category.POD,
@@ -363,31 +349,15 @@ public enum Reason implements ApiEnum {
       Category.POD,
       "the server does not start, because its container's limit of open files is lower than proto-fd-max",
       "lower service.proto-fd-max in spec.aerospikeConfig to below the limit in the message, or raise the container runtime's hard limit of open files"),
-  CONTAINER_CRASHED(
-      "ContainerCrashed",
-      Category.POD,
-      "a container keeps terminating, and the spec alone does not explain why",
-      "read the container's log with kubectl logs --previous"),
+  CONTAINER_CRASHED(FailureReason.CONTAINER_CRASHED, Category.POD),
   STATEFUL_SET_NOT_RESTORED(
       "StatefulSetNotRestored",
       Category.POD,
       "a StatefulSet was deleted or scaled down, and the operator does not restore it because the cluster is paused",
       "set spec.paused to false, and the operator restores the pods with their PVCs; that also applies any edit of the spec made during the pause"),
-  POD_NOT_CREATED(
-      "PodNotCreated",
-      Category.POD,
-      "the API server rejects a pod or its PVC, for example because of a ResourceQuota, Pod Security, a webhook or a missing ServiceAccount",
-      "read the API server's answer in the message, and remove the cause that it names; the StatefulSet controller retries within 17 minutes"),
-  NO_IPV4_ADDRESS(
-      "NoIPv4Address",
-      Category.POD,
-      "a pod has only an IPv6 address, but Aerospike Community Edition requires IPv4",
-      "use an IPv4 or dual-stack Kubernetes cluster"),
-  POD_NOT_STARTED(
-      "PodNotStarted",
-      Category.POD,
-      "a pod cannot be scheduled, or a container cannot be created",
-      "run kubectl describe pod for the details"),
+  POD_NOT_CREATED(FailureReason.POD_NOT_CREATED, Category.POD),
+  NO_IPV4_ADDRESS(FailureReason.NO_IPV4_ADDRESS, Category.POD),
+  POD_NOT_STARTED(FailureReason.POD_NOT_STARTED, Category.POD),
   POD_PENDING(
       "PodPending",
       Category.POD,
@@ -869,6 +839,10 @@ public enum Reason implements ApiEnum {
   private final Category category;
   private final String meaning;
   private final String action;
+
+  Reason(FailureReason failure, Category category) {
+    this(failure.text(), category, failure.meaning(), failure.advice());
+  }
 
   Reason(String text, Category category, String meaning, String action) {
     this.text = text;

@@ -33,6 +33,30 @@ class FailureTest {
   }
 
   @Test
+  void everyReasonIsExplainedInClauses() {
+    for (FailureReason reason : FailureReason.values()) {
+      assertThat(List.of(reason.meaning(), reason.advice(), reason.clusterAdvice()))
+          .allMatch(text -> text.matches("[a-z].*[^.]"));
+    }
+  }
+
+  @Test
+  void adviceForAClusterDoesNotNeedTheDeletedPreflightPod() {
+    assertThat(FailureReason.CONTAINER_CRASHED.advice()).contains("kubectl logs");
+    assertThat(FailureReason.values())
+        .filteredOn(FailureReason::concernsPod)
+        .noneMatch(reason -> reason.clusterAdvice().contains("kubectl"));
+  }
+
+  @Test
+  void reasonsOfAClusterDoNotConcernABackup() {
+    assertThat(FailureReason.values())
+        .filteredOn(FailureReason::concernsBackup)
+        .contains(FailureReason.BUCKET_NOT_FOUND)
+        .doesNotContain(FailureReason.TIMEOUT, FailureReason.OOM_KILLED);
+  }
+
+  @Test
   void everyReasonSurvivesTheStatus() {
     assertThat(FailureReason.values())
         .allSatisfy(reason -> assertThat(FailureReason.of(reason.text())).isEqualTo(reason));

@@ -58,7 +58,7 @@ class RejectionRulesTest {
 
     assertThat(failure).isEqualTo(new Failure.Rejected(reason, message));
     assertThat(failure.kind()).isEqualTo(FailureKind.TRANSIENT);
-    assertThat(RejectionAdvice.of(reason)).isPresent();
+    assertThat(RejectionRules.classifyQuoted(message)).isEqualTo(reason);
   }
 
   @Test
@@ -92,7 +92,28 @@ class RejectionRulesTest {
     assertThat(failure.reason()).isEqualTo(reason);
     assertThat(failure.kind()).isEqualTo(FailureKind.TRANSIENT);
     assertThat(failure.message()).isEqualTo("the answer");
-    assertThat(RejectionAdvice.of(reason)).isPresent();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Pod \"x\" is invalid: must be less than or equal to cpu limit, OBJECT_INVALID",
+    "Internal error occurred: no leader, API_SERVER_ERROR",
+    "pods \"x\" is forbidden: label \"a\" is invalid: no, UNRECOGNIZED_REJECTION"
+  })
+  void quotedErrorGetsTheReasonOfItsStatusCode(String message, FailureReason reason) {
+    assertThat(RejectionRules.classifyQuoted(message)).isEqualTo(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "OBJECT_INVALID, spec: Forbidden: updates to statefulset spec for fields, true",
+    "WEBHOOK_DENIED, spec: Forbidden: updates to statefulset spec for fields, false",
+    "OBJECT_INVALID, spec.replicas: Invalid value, false"
+  })
+  void recognizesTheErrorForAnImmutableField(
+      FailureReason reason, String message, boolean expected) {
+    assertThat(RejectionRules.isImmutableFieldError(new Failure.Rejected(reason, message)))
+        .isEqualTo(expected);
   }
 
   /** The validity of a PVC also depends on its volume, and that of a custom resource on its CRD. */

@@ -71,6 +71,7 @@ public final class SchedulingCheck {
         || resource.appliedSpec().equals(Optional.of(resource.spec()))
         || Preflight.untestedRacks(observed).isEmpty()
         || !ValidatedSpec.of(resource, UnusedStorage.racks(observed))
+            .allowingRevert(resource.spec(), observed)
             .errors(/* running= */ true)
             .isEmpty()) {
       return query;

@@ -4,7 +4,6 @@ import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.Reading;
-import io.acko.domain.failure.RejectionAdvice;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.SchedulingConstraints;
 import io.acko.domain.manifest.SuccessorPod;
@@ -184,8 +183,6 @@ public final class SuccessorCheck {
   }
 
   private static Problem refused(String prefix, String pod, Failure failure) {
-    String advice =
-        RejectionAdvice.of(failure.reason()).orElse("correct the cause that the message names");
     return new Problem(
             Reason.SUCCESSOR_CANNOT_START,
             pod,
@@ -194,7 +191,7 @@ public final class SuccessorCheck {
                 + pod
                 + " again: "
                 + failure.message())
-        .withAction(advice + "; " + OVERRIDE);
+        .withAction(failure.reason().advice() + "; " + OVERRIDE);
   }
 
   private static Problem unschedulable(String prefix, String pod, String why) {

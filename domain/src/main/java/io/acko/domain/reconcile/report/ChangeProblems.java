@@ -218,7 +218,7 @@ final class ChangeProblems {
           case PERMANENT_ERROR -> Reason.PERMANENT_ERROR;
           case CONSECUTIVE_FAILURES -> Reason.CONSECUTIVE_FAILURES;
         };
-    return new Problem(reason, pod, open.message()).withAction(RemediationHints.action(open));
+    return new Problem(reason, pod, open.message()).withAction(open.reason().clusterAdvice());
   }
 
   /**

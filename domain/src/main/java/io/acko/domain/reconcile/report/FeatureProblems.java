@@ -171,7 +171,7 @@ final class FeatureProblems {
             name,
             "AerospikeBackup " + name + " has failed: " + cause + breaker.message())
         .withAction(
-            reason.map(RemediationHints::action).orElse("fix the cause in the message")
+            reason.map(FailureReason::advice).orElse("fix the cause in the message")
                 + ", then back up again");
   }
 }

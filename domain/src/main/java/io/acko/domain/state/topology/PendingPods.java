@@ -1,7 +1,5 @@
 package io.acko.domain.state.topology;
 
-import io.acko.domain.failure.FailureReason;
-import io.acko.domain.failure.RejectionAdvice;
 import io.acko.domain.failure.RejectionRules;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.CopiedRack;
@@ -429,13 +427,9 @@ public final class PendingPods {
    * errors from the API server as the operator does, so the same advice applies.
    */
   private static Problem rejected(String pod, String error) {
-    Problem problem = problem(Reason.POD_NOT_CREATED, pod, error);
-    return RejectionRules.recognize(answerIn(error))
-        // The operator's roles do not apply to the controller.
-        .filter(reason -> reason != FailureReason.FORBIDDEN)
-        .flatMap(RejectionAdvice::of)
-        .map(advice -> problem.withAction(advice + "; " + CONTROLLER_RETRIES))
-        .orElse(problem);
+    String advice = RejectionRules.classifyQuoted(answerIn(error)).advice();
+    return problem(Reason.POD_NOT_CREATED, pod, error)
+        .withAction(advice + "; " + CONTROLLER_RETRIES);
   }
 
   /** Returns the API server's own message from a pod creation error. */

@@ -3,7 +3,6 @@ package io.acko.adapters.cli.explain;
 import io.acko.adapters.ui.text.SpellingSuggestions;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.domain.failure.FailureReason;
-import io.acko.domain.reconcile.report.RemediationHints;
 import io.acko.domain.status.Reason;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,8 +18,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The descriptions of condition types, phases and reasons, from {@link Reason} and from properties
- * files.
+ * The descriptions of condition types, phases and reasons, from {@link Reason}, {@link
+ * FailureReason} and properties files.
  */
 final class StatusGlossary {
   private final Properties meanings = new Properties();
@@ -29,7 +28,6 @@ final class StatusGlossary {
   StatusGlossary() {
     read("conditions.properties", "a condition");
     read("reasons.properties", "a condition reason");
-    read("failures.properties", "a reason why a reconcile failed");
     read("phases.properties", "a phase");
     for (Reason reason : Reason.values()) {
       kinds.putIfAbsent(
@@ -41,7 +39,9 @@ final class StatusGlossary {
       meanings.putIfAbsent(reason.text() + ".fix", reason.action());
     }
     for (FailureReason reason : FailureReason.values()) {
-      meanings.putIfAbsent(reason.text() + ".fix", RemediationHints.action(reason));
+      kinds.putIfAbsent(reason.text(), "a reason why a reconcile failed");
+      meanings.putIfAbsent(reason.text() + ".meaning", reason.meaning());
+      meanings.putIfAbsent(reason.text() + ".fix", reason.advice());
     }
   }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.failure.FailureReason;
-import io.acko.domain.failure.RejectionAdvice;
 import io.acko.domain.reconcile.report.RemediationHints;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,11 +48,10 @@ class CausesTableTest {
   }
 
   private static String table() {
-    StatusGlossary terms = new StatusGlossary();
     return Stream.of(FailureReason.values())
         .filter(CausesTableTest::failsAReconcile)
         .sorted(Comparator.comparing(FailureReason::kind))
-        .map(reason -> row(reason, terms.meaning(reason.text())))
+        .map(CausesTableTest::row)
         .collect(
             Collectors.joining(
                 "",
@@ -63,14 +61,11 @@ class CausesTableTest {
 
   /** A pod that the StatefulSet controller cannot create is reported, but not counted. */
   private static boolean failsAReconcile(FailureReason reason) {
-    return switch (reason) {
-      case INVALID_SPEC, UNEXPECTED -> true;
-      case POD_NOT_CREATED -> false;
-      default -> reason.concernsPod() || RejectionAdvice.of(reason).isPresent();
-    };
+    return !reason.concernsBackup() && reason != FailureReason.POD_NOT_CREATED;
   }
 
-  private static String row(FailureReason reason, String meaning) {
+  private static String row(FailureReason reason) {
+    String meaning = reason.meaning();
     boolean permanent = reason.kind() == FailureKind.PERMANENT;
     long minutes = CircuitBreakerConfig.DEFAULT.backoff().cap().toMinutes();
     return "| `%s` | %s. | %s | %s | %s |\n"

@@ -111,6 +111,23 @@ class RuntimeErrorTest {
     cluster.awaitPhase(ClusterPhase.COMPLETED);
   }
 
+  @Test
+  void editOfAnImmutableFieldWithoutStatusOpensBreakerUntilReverted() {
+    cluster.withoutWebhook();
+    cluster.create().awaitPhase(ClusterPhase.COMPLETED);
+    List<String> before = cluster.podUids();
+    cluster.stopOperator();
+    env.user().wipeStatus();
+    cluster.edit(spec -> spec.podManagement("OrderedReady")).startOperator();
+    cluster.advance(Duration.ofMinutes(1));
+
+    assertThat(cluster.status().trueCondition(ConditionType.STALLED).orElseThrow().message())
+        .contains("spec.podSpec.podManagementPolicy", "go back to 'Parallel'");
+
+    cluster.edit(spec -> spec.podManagement("Parallel")).awaitPhase(ClusterPhase.COMPLETED);
+    assertThat(cluster.podUids()).isEqualTo(before);
+  }
+
   private void createOrderedClusterThenAddSidecar(int size) {
     cluster.spec().podManagement("OrderedReady").preflight(false);
     cluster.create().awaitPhase(ClusterPhase.COMPLETED);
