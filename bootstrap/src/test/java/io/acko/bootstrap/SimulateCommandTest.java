@@ -29,7 +29,10 @@ class SimulateCommandTest {
     assertThat(text.lines()).hasSizeLessThanOrEqualTo(50);
     assertThat(story).allMatch(line -> line.length() <= 100 && !line.contains("…"));
     assertThat(Files.readString(Path.of("../README.md"))).contains(String.join("\n", story));
-    assertThat(Files.readString(report)).contains("<svg", "forced retry failed at", "trial");
+    assertThat(Files.readString(report))
+        .contains("<svg", "forced retry failed at", "trial")
+        .contains("1 attempt for the permanent failure", "10 attempts for the transient failure")
+        .contains("etcdserver: request timed out");
   }
 
   @Test

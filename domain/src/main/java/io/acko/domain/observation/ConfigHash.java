@@ -33,6 +33,14 @@ public final class ConfigHash {
   }
 
   /**
+   * Returns the configuration hash of the spec from which a ConfigMap was written, even if the file
+   * was edited manually since. The result is empty if the ConfigMap lacks {@link #KEY}.
+   */
+  public static Optional<String> sealedIn(JsonObject data) {
+    return data.text(KEY).map(seal -> seal.split(" ", 2)[0]);
+  }
+
+  /**
    * Returns the hash that the init container would report for a ConfigMap. Normally this is the
    * configuration hash. If the file was edited manually, the result is the file's digest. If the
    * ConfigMap lacks {@link #KEY}, the result is the empty string.

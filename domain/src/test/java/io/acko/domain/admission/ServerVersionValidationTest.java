@@ -2,6 +2,8 @@ package io.acko.domain.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.Doc;
+import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.ChangeImpact;
 import io.acko.domain.failure.ValidationFinding;
@@ -10,9 +12,11 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Validation for each server version, for newer servers and for downgrades. */
 class ServerVersionValidationTest {
@@ -66,6 +70,7 @@ class ServerVersionValidationTest {
       ce-8.1.2.5 | xdr: {}                                       | config-enterprise-section
       ce-8.1.2.5 | tls: {}                                       | config-unknown-name
       ce-8.1.2.5 | network: {service: {acess-address: a}}        | config-unknown-name
+      ce-8.1.2.5 | network: {service: {public-address: a}}       | config-unknown-name
       ce-8.1.2.5 | network: {service: {host: MY_POD_NAME}}       | config-unknown-name
       3f9c2ab    | service: {new-threads: 4}                     | config-unknown-name
       v1.4.2     | service: {info-threads: 4}                    |
@@ -110,7 +115,7 @@ class ServerVersionValidationTest {
       delimiter = '|',
       textBlock =
           """
-      service: {proto-fd-mx: 4}  | proto-fd-mx 4      | did you mean proto-fd-max?
+      service: {proto-fd-min: 4} | proto-fd-min 4     | did you mean proto-fd-max?
       service: {default-ttl: 4}  | default-ttl 4      | move it to namespaces
       sandbox: {depth: 4}        | sandbox { depth 4 } | remove it
       sandbox: {}                | sandbox { }        | remove it
@@ -124,10 +129,67 @@ class ServerVersionValidationTest {
     assertThat(errors(request)).isEmpty();
     assertThat(SpecValidator.validate(request).warnings())
         .allMatch(one -> one.rule().equals("config-left-to-server"))
+        .noneMatch(one -> one.text().contains(". "))
         .anyMatch(one -> one.message().contains("8.1.2.0") && one.fix().contains(fix));
     assertThat(changed.render(NAMES, spec, List.of())).containsIgnoringWhitespaces(rendered);
     assertThat(ServerConfig.of(before, Rack.IMPLICIT).changeTo(changed, NAMES, spec).impact())
         .isEqualTo(ChangeImpact.RESTART);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      namespaces: [{name: a, $MEM, defualt-ttl: 0}]       | did you mean default-ttl?
+      service: {proto-fd-mx: 4}                           | did you mean proto-fd-max?
+      service: {proto-fd-maxx: 4}                         | did you mean proto-fd-max?
+      service: {proto-fd-mex: 4}                          | did you mean proto-fd-max?
+      network: {hartbeat: {interval: 200}}                | did you mean heartbeat?
+      securty: {}                                         | remove it
+      logging: [{name: console, context: migarte info}]   | did you mean migrate?
+      logging: [{name: console, context: any inof}]       | warning, info
+      namespaces: [{name: a, $MEM, write-commit-level-override: mastr}] | off, master, all
+      """)
+  void obviousMisspellingIsAnErrorOnANewerServer(String config, String advice) {
+    for (String tag : List.of("ce-8.1.2.5", NEWER)) {
+      assertThat(SpecValidator.validate(request(tag, config)))
+          .isInstanceOfSatisfying(
+              AdmissionResult.Denied.class,
+              denied ->
+                  assertThat(denied.findings())
+                      .singleElement()
+                      .matches(one -> one.text().contains(advice)));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "service: {xproto-fd-max: 4}",
+        "service: {advertise-ipv4: true}",
+        "namespaces: [{name: a, $MEM, vindex-stage-size: 1G}]",
+        "logging: [{name: console, context: vector info}]"
+      })
+  void nameThatMayBeNewIsNoErrorOnANewerServer(String config) {
+    assertThat(errors(request(NEWER, config))).isEmpty();
+  }
+
+  @Test
+  void obviousMisspellingInATemplateIsAnError() {
+    String template =
+        """
+        {metadata: {name: base},
+         spec: {image: "aerospike:ce-8.1.2.5", aerospikeConfig: {namespaceDefaults: {defualt-ttl: 0}}}}
+        """;
+    AdmissionRequest request =
+        AdmissionRequest.of(
+            AdmissionOperation.CREATE,
+            ValidatedResourceKind.TEMPLATE,
+            Optional.empty(),
+            Doc.of(template));
+
+    assertThat(errors(request)).containsExactly("config-unknown-name");
   }
 
   @Test

@@ -17,6 +17,11 @@ public record EnumValueType(List<String> values) implements SingleTokenType {
   }
 
   @Override
+  public boolean isObviousMisspelling(List<String> words) {
+    return words.size() == 1 && NameSuggestions.isObviousMisspelling(words.getFirst(), values);
+  }
+
+  @Override
   public String fix() {
     return "use one of " + String.join(", ", values);
   }

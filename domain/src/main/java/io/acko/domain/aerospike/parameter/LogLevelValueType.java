@@ -41,6 +41,13 @@ public record LogLevelValueType(List<String> levels, List<String> contexts) impl
   }
 
   @Override
+  public boolean isObviousMisspelling(List<String> words) {
+    return words.size() == 2
+        && (NameSuggestions.isObviousMisspelling(words.getFirst(), contexts)
+            || NameSuggestions.isObviousMisspelling(canonical(words).getLast(), levels));
+  }
+
+  @Override
   public String fix() {
     return "use a context such as 'any', a space and one of " + String.join(", ", levels);
   }

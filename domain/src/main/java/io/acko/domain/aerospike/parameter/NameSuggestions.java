@@ -8,6 +8,9 @@ import java.util.List;
 public final class NameSuggestions {
   private static final int MAX_SUGGESTIONS = 3;
 
+  /** Shorter names are too much alike: {@code as} and {@code os} are both logging contexts. */
+  private static final int MIN_DISTINCTIVE_LENGTH = 3;
+
   private NameSuggestions() {}
 
   /** Returns up to three similar names, the closest first. */
@@ -21,6 +24,31 @@ public final class NameSuggestions {
                 .thenComparing(Comparator.naturalOrder()))
         .limit(MAX_SUGGESTIONS)
         .toList();
+  }
+
+  /**
+   * Returns whether a name is so close to a known name that a newer server is unlikely to have
+   * both. That is the case if one letter is changed, missing or extra, or if two adjacent letters
+   * are swapped. Two such differences do not count, because new names are formed that way:
+   *
+   * <ul>
+   *   <li>An added prefix, as in {@code sindex-stage-size} beside {@code index-stage-size}.
+   *   <li>Another number, as in {@code v4} beside {@code v3}.
+   * </ul>
+   */
+  static boolean isObviousMisspelling(String name, Collection<String> known) {
+    List<String> close =
+        known.stream()
+            .filter(other -> other.length() >= MIN_DISTINCTIVE_LENGTH)
+            .filter(other -> Math.abs(other.length() - name.length()) <= 1)
+            .filter(other -> distance(name, other) == 1)
+            .filter(other -> !withoutDigits(name).equals(withoutDigits(other)))
+            .toList();
+    return !known.contains(name) && !close.isEmpty() && close.stream().noneMatch(name::endsWith);
+  }
+
+  private static String withoutDigits(String name) {
+    return name.replaceAll("[0-9]", "");
   }
 
   /** Counts the insertions, deletions, substitutions and swaps of adjacent characters needed. */

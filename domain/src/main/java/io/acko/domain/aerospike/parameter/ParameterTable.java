@@ -129,6 +129,26 @@ public final class ParameterTable {
     return !enterpriseOnly.isEmpty() && !enterpriseOnly.contains(false);
   }
 
+  /**
+   * Returns whether a name is an obvious misspelling of a parameter or a section in the context.
+   * Such a name is an error even if {@link #mayLackSettings} is true.
+   */
+  public boolean isObviousMisspelling(String context, String name) {
+    return NameSuggestions.isObviousMisspelling(name, namesIn(context));
+  }
+
+  /** Returns the names of the parameters and sections in a context, for any edition. */
+  List<String> namesIn(String context) {
+    return Stream.concat(
+            parameters.values().stream()
+                .filter(one -> one.context().equals(context))
+                .map(ConfigParameter::name),
+            sections.values().stream()
+                .filter(one -> one.context().equals(context))
+                .flatMap(one -> Stream.concat(Stream.of(one.name()), one.plural().stream())))
+        .toList();
+  }
+
   private static SortedMap<ServerVersion, ParameterTable> known() {
     SortedMap<ServerVersion, ParameterTable> tables = new TreeMap<>();
     ParameterTableLoader.all()

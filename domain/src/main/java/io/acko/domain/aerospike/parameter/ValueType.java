@@ -14,6 +14,14 @@ public sealed interface ValueType
   Optional<String> validate(List<String> words);
 
   /**
+   * Returns whether the value obviously misspells one of the names that this type allows. Such a
+   * value is an error even for a server that is newer than the parameter table.
+   */
+  default boolean isObviousMisspelling(List<String> words) {
+    return false;
+  }
+
+  /**
    * Returns the advice for a user who has written an invalid value, such as "use true or false".
    */
   String fix();

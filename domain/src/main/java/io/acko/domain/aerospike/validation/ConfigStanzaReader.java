@@ -113,6 +113,7 @@ final class ConfigStanzaReader {
         && wellFormed
         && !isTableKey
         && !table.isEnterpriseName(name)
+        && !table.isObviousMisspelling(location.context(), name)
         && !isNetworkAddress(location, name, value);
   }
 

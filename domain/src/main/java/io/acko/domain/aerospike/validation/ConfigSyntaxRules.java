@@ -56,9 +56,8 @@ enum ConfigSyntaxRules implements ConfigRule {
       Severity.WARNING,
       "config-left-to-server",
       "**",
-      "'{}' is not valid in Aerospike {}, the release that the operator checks against: {}. The image may be newer, so its server decides. "
-          + "If that server rejects the setting, the preflight stops the change. In a new cluster, or with the preflight off, the pods then fail to start",
-      "keep it only if the documentation of your server lists it. Otherwise: {}"),
+      "'{}' is not valid in Aerospike {} ({}), so the server may fail to start",
+      "keep it only if your newer version supports it, otherwise: {}"),
   SECTION_TYPE("config-section-type", "**.type", "{}", "use {}"),
   NOT_A_LIST("config-no-list", "must be a list of {}", "use one list item with a name for each {}"),
   SECTION_NAME(

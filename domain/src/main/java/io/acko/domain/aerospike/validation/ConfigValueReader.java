@@ -138,7 +138,10 @@ final class ConfigValueReader {
     boolean renderable = !words.isEmpty() && words.size() <= ConfTokens.MAX_VALUES;
     boolean onlyForServer =
         parameter.flags().isEmpty() && !NOT_IN_PREFLIGHT.contains(parameter.name());
-    if (table.mayLackValuesOf(parameter) && renderable && onlyForServer) {
+    if (table.mayLackValuesOf(parameter)
+        && renderable
+        && onlyForServer
+        && !parameter.type().isObviousMisspelling(words)) {
       leaveToServer(path, parameter.name(), "the value " + fault, parameter.type().fix(words));
     } else {
       findings.add(

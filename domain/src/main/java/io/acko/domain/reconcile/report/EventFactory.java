@@ -6,6 +6,7 @@ import io.acko.domain.breaker.CircuitBreakerEvent;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ClusterEvent.Severity;
@@ -280,11 +281,27 @@ public final class EventFactory {
         : " allows evictions";
   }
 
+  /**
+   * Returns whether a ConfigMap is written because {@code aerospikeConfig} has changed. Most writes
+   * only update what the operator maintains itself, such as the seeds and the list of members.
+   */
+  private static boolean changesServerConfig(WriteStep.Apply apply, ObservedCluster observed) {
+    Optional<String> before =
+        observed
+            .object(apply.target())
+            .flatMap(stored -> ConfigHash.sealedIn(stored.body().map("data")));
+    return before.isPresent()
+        && !before.equals(ConfigHash.sealedIn(apply.manifest().body().map("data")));
+  }
+
   private static Optional<ClusterEvent> applied(
       WriteStep.Apply apply, ResourceVersion version, ObservedCluster observed) {
     ObjectRef ref = apply.target();
     boolean created = apply.expected().isEmpty();
     if (created && ref.kind() != ObjectKind.STATEFUL_SET) {
+      return Optional.empty();
+    }
+    if (ref.kind() == ObjectKind.CONFIG_MAP && !changesServerConfig(apply, observed)) {
       return Optional.empty();
     }
     String verb = created ? "Created" : "Updated";

@@ -222,8 +222,12 @@ public final class SimulateCommand implements Callable<Integer> {
 
   /** Prints one run, writes its HTML report, and returns the exit code. */
   private int one(RunRecording recording) {
+    return one(recording, SimulationReport.render(recording));
+  }
+
+  private int one(RunRecording recording, String report) {
     timeline().print(recording);
-    int written = write(html, SimulationReport.render(recording));
+    int written = write(html, report);
     PrintWriter out = spec.commandLine().getOut();
     SimulationSummary.of(recording).print(out);
     out.flush();
@@ -232,11 +236,15 @@ public final class SimulateCommand implements Callable<Integer> {
 
   private int demo() {
     RunRecording run = new DemoScenario(seed.orElse(1L)).run();
-    if (verbose || !run.passed()) {
+    if (!run.passed()) {
       return one(run);
     }
-    new DemoStory(run).print(writer());
-    return write(html, SimulationReport.render(run));
+    DemoStory story = new DemoStory(run);
+    if (verbose) {
+      return one(run, story.html());
+    }
+    story.print(writer());
+    return write(html, story.html());
   }
 
   private int write(String name, String page) {

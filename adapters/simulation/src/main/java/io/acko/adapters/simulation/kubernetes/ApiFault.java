@@ -14,7 +14,8 @@ public record ApiFault(WriteResponse response, boolean applied) {
 
   public static ApiFault serverError() {
     return new ApiFault(
-        WriteResponse.Rejected.because(500, "InternalError", "injected"), /* applied= */ false);
+        WriteResponse.Rejected.because(500, "InternalError", "etcdserver: request timed out"),
+        /* applied= */ false);
   }
 
   public static ApiFault unavailable() {

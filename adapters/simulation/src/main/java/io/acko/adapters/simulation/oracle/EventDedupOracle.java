@@ -208,9 +208,7 @@ public final class EventDedupOracle implements Oracle {
                 + " recorded in the status");
       }
     }
-    // Each rack has a ConfigMap, and each pod that is added or removed changes all ConfigMaps.
-    String subject = reason.equals("ConfigMapUpdated") ? message : "";
-    Deque<Instant> times = recent.computeIfAbsent(uid + reason + subject, _ -> new ArrayDeque<>());
+    Deque<Instant> times = recent.computeIfAbsent(uid + reason, _ -> new ArrayDeque<>());
     times.addLast(engine.now());
     while (times.getFirst().plus(HOUR).isBefore(engine.now())) {
       times.removeFirst();

@@ -60,6 +60,19 @@ public final class DemoStory {
                 last.acknowledged(), last.attempted() - last.acknowledged(), last.missing()));
   }
 
+  /** Returns the HTML report, whose summary compares the permanent and the transient failure. */
+  public String html() {
+    SimulationSummary summary = SimulationSummary.of(run);
+    String comparison =
+        "The circuit breaker opened after %s for the permanent failure, and after %s for the transient failure."
+            .formatted(
+                count(attemptsUntilOpen(Part.PERMANENT)), count(attemptsUntilOpen(Part.TRANSIENT)));
+    return SimulationReport.render(
+        run,
+        new SimulationSummary(
+            summary.figures(), summary.passed(), summary.conclusion(), List.of(comparison)));
+  }
+
   private static void print(TextWriter writer, Line line) {
     String time = "  " + Elapsed.seconds(line.at()) + "  ";
     writer.item(time, line.text());
@@ -97,8 +110,11 @@ public final class DemoStory {
         .filter(text -> BREAKER_EVENTS.stream().anyMatch(text::startsWith))
         .findFirst()
         .ifPresent(details::add);
-    String count = attempts.size() == 1 ? "1 attempt" : attempts.size() + " attempts";
-    return new Line(last.at(), count + " failed" + breakerAfter(last), details);
+    return new Line(last.at(), count(attempts) + " failed" + breakerAfter(last), details);
+  }
+
+  private static String count(List<Attempt> attempts) {
+    return attempts.size() == 1 ? "1 attempt" : attempts.size() + " attempts";
   }
 
   private static String backoffs(List<Attempt> attempts) {

@@ -28,7 +28,7 @@ class SimulationReportTest {
 
   @Test
   void isWellFormedAndSelfContained() throws Exception {
-    for (String text : List.of(PAGE, SimulationReport.render(new DemoScenario(1).run()))) {
+    for (String text : List.of(PAGE, new DemoStory(new DemoScenario(1).run()).html())) {
       assertThat(parsed(text).getDocumentElement().getTagName()).isEqualTo("html");
       assertThat(text)
           .doesNotContain("http:", "https:", "src=", "@import", "url(", "<link", "{{")

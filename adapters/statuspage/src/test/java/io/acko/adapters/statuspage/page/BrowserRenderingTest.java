@@ -3,6 +3,7 @@ package io.acko.adapters.statuspage.page;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.simulation.report.DemoStory;
 import io.acko.adapters.simulation.report.SimulationReport;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.demo.DemoScenario;
@@ -109,7 +110,7 @@ class BrowserRenderingTest {
   void simulationReportIsReadableOnPhone() throws Exception {
     Map<String, String> reports =
         Map.of(
-            "story", SimulationReport.render(new DemoScenario(1).run()),
+            "story", new DemoStory(new DemoScenario(1).run()).html(),
             "performance",
                 SimulationReport.render(
                     new SeedReplay(Scenario.durability(2)).recording("promise")));
@@ -128,7 +129,7 @@ class BrowserRenderingTest {
   void takesScreenshotsForDocumentation() throws Exception {
     Path images = Files.createDirectories(Path.of(System.getProperty("screenshots")));
     Path report = folder.resolve("report.html");
-    Files.writeString(report, SimulationReport.render(new DemoScenario(1).run()));
+    Files.writeString(report, new DemoStory(new DemoScenario(1).run()).html());
     browser.emulate(1100, false);
 
     screenshot(page, images.resolve("status-page.png"));
