@@ -259,6 +259,7 @@ final class ReconcilePipeline {
     // off a blocked node.
     plan.add(new NodeBlockListPolicy(), ALL_WRITES);
     plan.add(new StalePvcPolicy(), ALL_WRITES);
+    plan.add(ReplicationFactorPolicy::awaitPods, ALL_WRITES);
   }
 
   /** Returns whether the spec is valid and complete, loses no data and awaits no preflight. */

@@ -692,7 +692,7 @@ public enum Reason implements ApiEnum {
   AWAITING_STABLE_CLUSTER(
       "AwaitingStableCluster",
       Category.WAITING,
-      "an edit lowers a size or a limit, or raises the replication factor, while a pod is away or partitions migrate",
+      "an edit lowers a size or a limit, or changes the replication factor, while a pod is away or partitions migrate",
       "wait until the cluster is stable; to apply the rest of the spec now, revert that part of the edit"),
   USAGE_UNKNOWN(
       "UsageUnknown",

@@ -443,6 +443,8 @@ class RecordHoldersTest {
 
     assertThat(DeferredFactors.inEffect(cluster.safety()).byNamespace())
         .containsEntry("test", factor);
+    assertThat(cluster.reconcile().mode().toString().contains("stable again with demo-0-2"))
+        .isEqualTo(factor == 2);
   }
 
   @Test

@@ -54,19 +54,22 @@ public final class DeferredFactors {
         kept.put(name, present);
       }
     }
-    return kept.isEmpty() || hasPodsToStop(context) || awaitsPod(context)
+    return kept.isEmpty() || hasPodsToStop(context) || !awaitedPods(context).isEmpty()
         ? kept
         : Collections.emptySortedMap();
   }
 
-  /** A full node does not wait for a pod that has left, because the lower factor gives it room. */
-  private static boolean awaitsPod(SafetyContext context) {
+  /**
+   * Returns the pods that have left since the cluster was stable. None are awaited if a node is
+   * full, because the lower factor gives it room.
+   */
+  public static List<String> awaitedPods(SafetyContext context) {
     return context
-            .lastStable()
-            .map(stable -> new RecordHolders(context, stable))
-            .filter(holders -> holders.pods().stream().anyMatch(holders::hasStopped))
-            .isPresent()
-        && FullNodes.of(context).isEmpty();
+        .lastStable()
+        .filter(_ -> FullNodes.of(context).isEmpty())
+        .map(stable -> new RecordHolders(context, stable))
+        .map(holders -> holders.pods().stream().filter(holders::hasStopped).toList())
+        .orElse(List.of());
   }
 
   /**

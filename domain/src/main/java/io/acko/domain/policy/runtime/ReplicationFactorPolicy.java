@@ -72,6 +72,22 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
     return changes || !unknown.isEmpty() ? new PolicyResult.InSync() : recover(context, servers);
   }
 
+  /** Names the pods for which a change to factor 1 waits, except during a scale-down. */
+  public static PolicyResult awaitPods(ReconcileContext context) {
+    if (DeferredFactors.of(context.safety()).isEmpty()
+        || context.operatorState().journal().scaleDown().isPresent()) {
+      return new PolicyResult.InSync();
+    }
+    List<String> pods = DeferredFactors.awaitedPods(context.safety());
+    return pods.isEmpty()
+        ? new PolicyResult.InSync()
+        : PolicyResult.waitFor(
+            Reason.AWAITING_STABLE_CLUSTER,
+            "The replication factor is lowered to 1 once the cluster is stable again with "
+                + String.join(", ", pods),
+            SOON);
+  }
+
   private static PolicyResult waiting(List<String> unknown) {
     return PolicyResult.waitFor(
         Reason.REPLICATION_FACTOR_UNKNOWN,

@@ -161,7 +161,8 @@ final class IncompleteClusterProblem {
         .withAction(
             cure
                 + ". You can also resume service without the missing pods, within about a minute. Their records"
-                + " then read as absent or outdated, and an update of such a record loses data. To accept that, "
+                + " then read as absent or outdated, and an update of such a record loses data."
+                + " The protection stays off until you remove the setting. To accept that, "
                 + (isSetInRack ? "remove min-cluster-size from spec.rackConfig.racks and " : "")
                 + "run: kubectl patch asc "
                 + key.name()
