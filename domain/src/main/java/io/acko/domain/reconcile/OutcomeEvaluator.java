@@ -393,7 +393,15 @@ final class OutcomeEvaluator {
     if (failure.kind() == FailureKind.PERMANENT) {
       return breaker.failed(breaker.input(), failure, now, config);
     }
-    if (backoffEnd(breaker, decision.at()).isPresent()) {
+    // A trial does not end while some nodes may have a rejected value.
+    boolean mustRollBack =
+        breaker.state() instanceof BreakerHalfOpenState
+            && decision
+                .stateAlways()
+                .dynamicConfig()
+                .filter(rollout -> rollout.rejection().isPresent() && !rollout.isRolledBack())
+                .isPresent();
+    if (mustRollBack || backoffEnd(breaker, decision.at()).isPresent()) {
       return CircuitBreakerTransition.to(breaker);
     }
     boolean staysClosed = decision.plan().hasIndependentWork(outcomes);

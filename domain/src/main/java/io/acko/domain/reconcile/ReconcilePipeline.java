@@ -205,6 +205,7 @@ final class ReconcilePipeline {
    * written, any recreated pod uses the new spec.
    */
   private static void prepare(PlanBuilder plan) {
+    plan.add(DynamicConfigPolicy::requireAllServers);
     SPEC_GUARDS.forEach(plan::add);
     PREFLIGHT.forEach(plan::add);
     plan.add(UnusedStorageSteps::replace, FINALIZER);

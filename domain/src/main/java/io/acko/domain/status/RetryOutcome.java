@@ -2,6 +2,7 @@ package io.acko.domain.status;
 
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** What has become of a forced retry, according to a status that was written after the request. */
 public sealed interface RetryOutcome {
@@ -60,12 +61,15 @@ public sealed interface RetryOutcome {
   }
 
   /**
-   * Returns whether the operator is still testing the change in a preflight pod, confirming a
-   * disruption such as a pod restart, or setting values on the running servers.
+   * Returns whether the operator is still testing the change in a preflight pod, restoring pods
+   * first, repeating a step that got no answer, confirming a disruption such as a pod restart, or
+   * setting values on the running servers.
    */
   private static boolean precedesAttempt(ClusterStatus status) {
     Optional<String> activity = status.condition(ConditionType.RECONCILING).map(Condition::reason);
-    return activity.equals(Optional.of(Reason.PREFLIGHT_RUNNING.text()))
+    return Stream.of(Reason.PREFLIGHT_RUNNING, Reason.RESTORING_PODS)
+            .anyMatch(reason -> activity.equals(Optional.of(reason.text())))
+        || status.problem(Reason.DEFERRED).isPresent()
         || status.operatorState().journal().recorded().isPresent()
         || status.operatorState().dynamicConfig().isPresent();
   }

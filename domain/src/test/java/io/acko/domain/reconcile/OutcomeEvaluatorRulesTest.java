@@ -201,6 +201,14 @@ class OutcomeEvaluatorRulesTest {
             "a trial has not read back a rejected value",
             r -> r.trial().valueRejected(),
             "half-open 10"),
+        row(
+            "a write fails during a trial's rollback",
+            r -> r.trial().valueRejected().ran(PDB, TRANSIENT),
+            "half-open 10"),
+        row(
+            "a write fails during the first rollback",
+            r -> r.valueRejected().ran(PDB, TRANSIENT),
+            "closed 1"),
         row("a conflict", r -> r.failures(3).ran(CONFIG_MAP, CONFLICT), "closed 3"),
         row("a deferred step", r -> r.failures(3).ran(CONFIG_MAP, DEFERRED), "closed 3"),
         row("429 with Retry-After", r -> r.failures(3).ran(CONFIG_MAP, RETRY_AFTER), "closed 3"),

@@ -1,7 +1,9 @@
 package io.acko.domain.policy.resources;
 
+import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
@@ -104,16 +106,17 @@ public final class RepairPolicy {
   }
 
   /**
-   * Returns the StatefulSets that have a value that the running servers have rejected. They and
-   * their ConfigMaps return to the applied spec, because a pod that a drain recreates would
-   * probably not start with that value.
+   * Returns the racks that still have a value that the running servers have rejected. Their
+   * StatefulSets and ConfigMaps return to the applied spec, because a pod that a drain recreates
+   * would probably not start with that value.
    */
   private static List<RackStatefulSet> withRejectedValue(ReconcileContext accepted) {
-    if (accepted
-        .operatorState()
-        .dynamicConfig()
-        .filter(DynamicConfigRollout::isRolledBack)
-        .isEmpty()) {
+    if (!hasFailed(accepted)
+        || accepted
+            .operatorState()
+            .dynamicConfig()
+            .filter(DynamicConfigRollout::isRolledBack)
+            .isEmpty()) {
       return List.of();
     }
     ClusterResource source = source(accepted).resource();
@@ -122,8 +125,17 @@ public final class RepairPolicy {
             set ->
                 set.replicas() == set.retainedReplicas()
                     && source.spec().rack(set.id()).isPresent())
-        .filter(set -> set.hasTemplateOf(accepted.resource()) && !set.hasTemplateOf(source))
+        .filter(set -> !set.hasTemplateOf(source) || !hasConfigMapOf(source, set.id(), accepted))
         .toList();
+  }
+
+  private static boolean hasConfigMapOf(
+      ClusterResource source, int rack, ReconcileContext context) {
+    String hash = ServerConfig.of(source.spec(), source.rack(rack)).hash(source.names());
+    return context
+        .owned(source.names().configMap(rack))
+        .flatMap(configMap -> ConfigHash.sealedIn(configMap.body().map("data")))
+        .equals(Optional.of(hash));
   }
 
   /**

@@ -1,11 +1,11 @@
 package io.acko.domain.policy.runtime;
 
-import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.api.Provisional;
 import io.acko.domain.disruption.facts.AbsentMembers;
 import io.acko.domain.disruption.facts.RevertedLimit;
+import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -13,7 +13,6 @@ import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.policy.rollout.PodRepair;
 import io.acko.domain.policy.safety.RoomReduction;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
-import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.Reason;
 import java.util.List;
@@ -34,11 +33,10 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
   public PolicyResult evaluate(ReconcileContext context) {
     Optional<DynamicConfigPlan> plan = context.dynamicConfigPlan();
     Optional<DynamicConfigRollout> rollout = context.operatorState().dynamicConfig();
-    boolean wasRejected =
-        rollout.flatMap(DynamicConfigRollout::rejection).isPresent()
-            && context.resource().isSpecAccepted();
-    if (wasRejected && plan.isEmpty() && isMissingOnPod(context, rollout.get())) {
-      return withoutServer(context, rollout.get());
+    Optional<PolicyResult> instead =
+        rejected(context).flatMap(rejected -> insteadOfRetry(context, plan, rejected));
+    if (instead.isPresent()) {
+      return instead.get();
     }
     if (rollout.isPresent() && isSuperseded(plan, rollout.get())) {
       return new DynamicConfigRollback(context, rollout.get()).rollBackSuperseded();
@@ -49,7 +47,7 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
     Optional<PolicyResult> wait = awaitAbsentPod(context, plan.get());
     if (wait.isPresent()) {
       // The absent pod may return only through a repair, which a later policy plans.
-      return !wasRejected && PodRepair.isPossible(context) ? new PolicyResult.InSync() : wait.get();
+      return PodRepair.isPossible(context) ? new PolicyResult.InSync() : wait.get();
     }
     DynamicConfigApplier applier = new DynamicConfigApplier(context, plan.get());
     return rollout
@@ -63,41 +61,71 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
         .orElseGet(applier::begin);
   }
 
-  private static boolean isMissingOnPod(ReconcileContext context, DynamicConfigRollout rollout) {
-    return rollout.desiredHashes().entrySet().stream()
-        .anyMatch(
-            desired ->
+  /**
+   * Lets a rejection stand while the value cannot be sent to every server. This runs before the
+   * ConfigMaps get that value again, because a pod that is away would start with it.
+   */
+  public static PolicyResult requireAllServers(ReconcileContext context) {
+    Optional<Failure> rejection =
+        rejected(context)
+            .filter(DynamicConfigRollout::isRolledBack)
+            .flatMap(DynamicConfigRollout::rejection);
+    if (rejection.isEmpty() || unavailablePods(context).isEmpty()) {
+      return new PolicyResult.InSync();
+    }
+    return new PolicyResult.Fail(
+        new Failure.Rejected(
+            rejection.get().reason(),
+            rejection.get().message()
+                + ". It was not sent again, because these pods are down, do not respond or have lost their dynamic settings: "
+                + String.join(", ", unavailablePods(context))));
+  }
+
+  /** Returns the change of the current spec, if a server has rejected it. */
+  private static Optional<DynamicConfigRollout> rejected(ReconcileContext context) {
+    return context
+        .operatorState()
+        .dynamicConfig()
+        .filter(rollout -> rollout.rejection().isPresent() && context.resource().isSpecAccepted());
+  }
+
+  private static List<String> unavailablePods(ReconcileContext context) {
+    return context.topology().pods().stream()
+        .filter(
+            name ->
                 context
                     .observed()
-                    .pod(desired.getKey())
-                    .filter(pod -> pod.revision().configHash().equals(desired.getValue()))
-                    .isEmpty());
+                    .pod(name)
+                    .filter(pod -> pod.isServerReady() && !pod.hasLostSettings())
+                    .flatMap(_ -> context.observed().node(name).known())
+                    .isEmpty())
+        .toList();
   }
 
   /**
-   * Handles the retry of a rejected change that cannot be sent to any server. At first, that is
-   * because the StatefulSets still have the previous configuration. If it stays so, the rejection
-   * stands, because the only other way to try the value would be to restart a pod with it.
+   * Returns what happens instead of sending a rejected change again; empty if it can be sent. Such
+   * a change does not wait for a pod, because the ConfigMaps have the rejected value until the
+   * attempt ends.
    */
-  private static PolicyResult withoutServer(
-      ReconcileContext context, DynamicConfigRollout rollout) {
+  private static Optional<PolicyResult> insteadOfRetry(
+      ReconcileContext context, Optional<DynamicConfigPlan> plan, DynamicConfigRollout rollout) {
+    if (rollout.stage() == DynamicConfigRollout.Stage.RESTORING
+        || !unavailablePods(context).isEmpty()
+        || plan.flatMap(one -> awaitAbsentPod(context, one)).isPresent()) {
+      return Optional.of(new DynamicConfigRollback(context, rollout).rollBackRejected());
+    }
+    // The plan is incomplete until the StatefulSets have the desired configuration again.
     boolean isWritten =
         context.topology().statefulSets().stream()
             .filter(set -> set.rack().isPresent())
-            .allMatch(
-                set ->
-                    set.isObserved()
-                        && DesiredRevision.of(set.object())
-                            .configHash()
-                            .equals(
-                                ServerConfig.of(context.spec(), set.rack().orElseThrow())
-                                    .hash(context.names())));
+            .allMatch(set -> set.isObserved() && set.hasTemplateOf(context.resource()));
     return isWritten
-        ? new DynamicConfigRollback(context, rollout).rollBackRejected()
-        : PolicyResult.waitFor(
-            Reason.APPLYING_DYNAMIC_CONFIG,
-            "Trying the rejected configuration again",
-            SetConfigSteps.SOON);
+        ? Optional.empty()
+        : Optional.of(
+            PolicyResult.waitFor(
+                Reason.APPLYING_DYNAMIC_CONFIG,
+                "Trying the rejected configuration again",
+                SetConfigSteps.SOON));
   }
 
   /**

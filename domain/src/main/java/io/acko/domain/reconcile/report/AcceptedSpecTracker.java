@@ -2,8 +2,10 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.RevertedStorage;
+import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedMembers;
@@ -77,7 +79,23 @@ final class AcceptedSpecTracker {
             .orElse(List.of());
     return applied.pods().stream()
         .filter(pod -> pod.server().isServing() || members.contains(pod.uid()))
-        .allMatch(pod -> PodFailures.hasRevision(pod, applied.spec(), applied.names()));
+        .allMatch(
+            pod ->
+                PodFailures.hasRevision(pod, applied.spec(), applied.names())
+                    || isAdoptedWith(applied, pod));
+  }
+
+  /**
+   * A pod of the Go operator has that operator's hash, which its StatefulSet records as an alias.
+   */
+  private static boolean isAdoptedWith(ObservedCluster applied, ObservedPod pod) {
+    return RackTopology.of(applied)
+        .forRack(pod.rack())
+        .flatMap(
+            set ->
+                set.rack().map(rack -> DesiredRevision.of(applied.resource(), rack, set.object())))
+        .filter(revision -> revision.restartReason(pod).isEmpty())
+        .isPresent();
   }
 
   /**

@@ -95,6 +95,11 @@ public final class OperationProgress {
   /** Returns the state of the operation, updated with the observed pods. */
   private OperationState after(OperationState run) {
     request.pods().stream().filter(name -> !isDesired(name)).forEach(this::reject);
+    // A retry does not restart a failed pod that has recovered since.
+    run.failed().stream()
+        .filter(name -> isDesired(name) && run.stage() == Stage.ERROR)
+        .filter(name -> observed.pod(name).filter(ObservedPod::isServerReady).isPresent())
+        .forEach(completed::add);
     run.pendingPods().entrySet().stream()
         .filter(pod -> request.isFor(pod.getKey()) && isDesired(pod.getKey()))
         .forEach(pod -> due.put(pod.getKey(), pod.getValue()));

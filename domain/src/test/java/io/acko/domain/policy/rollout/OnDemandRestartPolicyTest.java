@@ -251,7 +251,12 @@ class OnDemandRestartPolicyTest {
         .doesNotContain("not restarted");
     assertThat(RetryOutcome.of(cluster.status())).isInstanceOf(RetryOutcome.Failed.class);
 
-    cluster.annotate(ForceRetryAnnotation.ANNOTATION, "true").reconcile();
+    TestCluster recovered = cluster.annotate(ForceRetryAnnotation.ANNOTATION, "true").copy();
+    comesBack(recovered, "demo-0-2", "A2");
+    recovered.reconcile();
+    assertThat(run(recovered).stage()).isEqualTo(Stage.COMPLETED);
+
+    cluster.reconcile();
     assertThat(run(cluster).pendingPods()).as("after a forced retry").containsOnlyKeys("demo-0-2");
   }
 

@@ -19,6 +19,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
@@ -561,7 +562,7 @@ class DynamicConfigPolicyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1", "3"})
+  @CsvSource({"1", "2", "3"})
   void trialRestartsNoBrokenPodWithTheRejectedValue(int broken) {
     TestCluster cluster = rejected();
     cluster.podNames().stream()
@@ -569,9 +570,13 @@ class DynamicConfigPolicyTest {
         .forEach(
             pod -> cluster.pod(pod).down("CrashLoopBackOff").server(ServerContainerState.ENDED));
 
+    all.clear();
+
     runScenario(cluster.later(Duration.ofHours(1)), 12);
 
     assertThat(all).noneMatch(WriteStep::removesPod);
+    assertThat(all.toString()).doesNotContain("proto-fd-max 20000");
+    assertThat(cluster.status().breaker().message()).contains("not sent again", "demo-0-0");
     assertThat(cluster.status().breaker().opening().orElseThrow().failedTrials()).isEqualTo(1);
   }
 
@@ -599,6 +604,18 @@ class DynamicConfigPolicyTest {
 
     assertThat(cluster.status().breaker().message()).endsWith("rolled back: too high");
     assertThat(statuses(cluster)).containsOnlyOnce(Optional.of(DynamicConfigStatus.FAILED));
+  }
+
+  @Test
+  void rejectedValueLeavesAConfigMapThatWasWrittenAlone() {
+    TestCluster cluster = rejected();
+    ObjectRef configMap = cluster.observed().names().configMap(0);
+    cluster.withObject(wanting(world(true)).observed().object(configMap).orElseThrow());
+
+    assertThat(cluster.reconcile().plan().steps())
+        .extracting(WriteStep::target)
+        .containsExactly(configMap);
+    assertThat(cluster.reconcile().plan().steps()).isEmpty();
   }
 
   private TestCluster rejected() {

@@ -5,7 +5,6 @@ import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
@@ -90,7 +89,10 @@ public final class ForcedRetryOracle implements Oracle {
   }
 
   private static boolean isUp(ObservedCluster observed) {
-    return observed.pods().stream().filter(ObservedPod::isServerReady).count()
+    return observed.pods().stream()
+            .filter(pod -> pod.isServerReady() && !pod.hasLostSettings())
+            .filter(pod -> observed.node(pod.name()).known().isPresent())
+            .count()
         >= Math.max(observed.pods().size(), observed.spec().size());
   }
 
