@@ -115,6 +115,8 @@
                 <test>io.acko.domain.disruption.MinClusterSizeTest</test>
                 <test>io.acko.domain.disruption.MissingDataFilesTest</test>
                 <test>io.acko.domain.disruption.RecordHoldersTest</test>
+                <test>io.acko.domain.disruption.RecordSurvivalTest</test>
+                <test>io.acko.domain.disruption.RequiredMembersTest</test>
                 <test>io.acko.domain.failure.*</test>
                 <test>io.acko.domain.observation.PodAdmissionTest</test>
                 <test>io.acko.domain.policy.preflight.SuccessorCheckTest</test>

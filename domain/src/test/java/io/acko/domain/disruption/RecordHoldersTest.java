@@ -1,11 +1,24 @@
 package io.acko.domain.disruption;
 
+import static io.acko.domain.disruption.PersistentClusters.MIGRATIONS;
+import static io.acko.domain.disruption.PersistentClusters.holders;
+import static io.acko.domain.disruption.PersistentClusters.join;
+import static io.acko.domain.disruption.PersistentClusters.loseVolume;
+import static io.acko.domain.disruption.PersistentClusters.lossOnStop;
+import static io.acko.domain.disruption.PersistentClusters.migrating;
+import static io.acko.domain.disruption.PersistentClusters.pods;
+import static io.acko.domain.disruption.PersistentClusters.pvc;
+import static io.acko.domain.disruption.PersistentClusters.recovered;
+import static io.acko.domain.disruption.PersistentClusters.replaceWithEmptyPod;
+import static io.acko.domain.disruption.PersistentClusters.scalingDown;
+import static io.acko.domain.disruption.PersistentClusters.spec;
+import static io.acko.domain.disruption.PersistentClusters.stable;
+import static io.acko.domain.disruption.PersistentClusters.withoutCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.PvcFixtures;
-import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
@@ -23,12 +36,9 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.spec.Uid;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Disruption;
-import io.acko.domain.status.Journal;
 import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.Reason;
 import io.acko.domain.status.Refill;
@@ -47,7 +57,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests where the operator believes the records are, and what follows from that belief. */
 class RecordHoldersTest {
-  private static final String MIGRATIONS = "statistics/migrate_partitions_remaining";
 
   @ParameterizedTest
   @CsvSource({"2,0,false", "2,0 3,true", "3,0 3,false", "3,0 1 3,true", "1,2,true"})
@@ -599,25 +608,6 @@ class RecordHoldersTest {
     assertThat(RecordHolders.mayHoldOnlyCopy(cluster.safety()).test("demo-0-4", "test")).isTrue();
   }
 
-  /** Returns a cluster whose third pod was removed, while the other two copy its records. */
-  private static TestCluster scalingDown(boolean wasReady) {
-    TestCluster cluster = stable(3, 2).withSpec(spec(2, 2));
-    Disruption removal =
-        new Disruption(
-            DisruptionRequest.scaleDown("demo-0", 3, "demo-0-2").type(),
-            cluster.safety().uids(pods("2")),
-            wasReady,
-            TestCluster.KEY,
-            cluster.now(),
-            Disruption.Stage.STARTED);
-    return cluster
-        .operatorState(cluster.operatorState().withJournal(_ -> new Journal(List.of(removal))))
-        .replicas("demo-0", 2)
-        .without("demo-0-2")
-        .joined("A1")
-        .reporting(MIGRATIONS, "7");
-  }
-
   private static List<String> emptied(TestCluster cluster, String namespace) {
     return holders(cluster).emptied(namespace, cluster.operatorState().disruption().refill());
   }
@@ -626,66 +616,6 @@ class RecordHoldersTest {
     TestCluster cluster = stable(1, 1).withCopies(2).withSpec(spec(3, 2));
     join(cluster, "demo-0-1", "demo-0-2");
     return cluster;
-  }
-
-  private static ClusterSpec spec(int size, int replicas) {
-    return TestCluster.withReplicationFactor(Clusters.persistent(size), replicas);
-  }
-
-  private static TestCluster stable(int size, int replicas) {
-    TestCluster cluster = TestCluster.stable(Clusters.persistent(size), replicas).withPvcs();
-    cluster.reconcile();
-    return cluster.status(Statuses.applied(cluster.status(), cluster.spec().document()));
-  }
-
-  private static void join(TestCluster cluster, String... pods) {
-    Stream.of(pods).forEach(pod -> cluster.addPod(pod, 0, "A1"));
-    cluster.joined("A1").reporting(MIGRATIONS, "7").withPvcs().reconcile();
-  }
-
-  private static void migrating(TestCluster cluster, String key) {
-    cluster.later(Duration.ofSeconds(5)).joined(key).reporting(MIGRATIONS, "7").reconcile();
-  }
-
-  private static void recovered(TestCluster cluster, String key) {
-    cluster.later(Duration.ofSeconds(5)).joined(key).reconcile();
-  }
-
-  /** Makes the running servers orphans, as when fewer of them run than their minimum. */
-  private static TestCluster withoutCluster(TestCluster cluster) {
-    return cluster
-        .reporting("statistics/cluster_is_member", "false")
-        .reporting("statistics/cluster_key", "0")
-        .reporting("statistics/cluster_size", "0");
-  }
-
-  private static ObservedObject pvc(TestCluster cluster, String pod) {
-    return cluster.observed().object(ObjectNames.pvc("data", pod)).orElseThrow();
-  }
-
-  private static void loseVolume(TestCluster cluster, String pod) {
-    cluster.withoutObject(pvc(cluster, pod).ref());
-  }
-
-  private static void replaceWithEmptyPod(TestCluster cluster, String pod) {
-    ObservedObject old = pvc(cluster, pod);
-    cluster.withObject(
-        new ObservedObject(
-            old.ref(),
-            new Uid("new-" + pod),
-            old.version(),
-            Optional.empty(),
-            /* terminating= */ false,
-            old.body()));
-    cluster.addPod(pod, 0, "A1");
-  }
-
-  private static List<String> pods(String ordinals) {
-    return Stream.of(ordinals.split(" ")).map(ordinal -> "demo-0-" + ordinal).toList();
-  }
-
-  private static RecordHolders holders(TestCluster cluster) {
-    return RecordHolders.latest(cluster.safety()).orElseThrow();
   }
 
   private static boolean couldHoldAllCopies(TestCluster cluster, String ordinals) {
@@ -698,10 +628,6 @@ class RecordHoldersTest {
 
   private static Loss atRisk(TestCluster cluster) {
     return RecordHolders.atRisk(cluster.safety().evicting(pods("0")), "test");
-  }
-
-  private static Optional<String> lossOnStop(TestCluster cluster) {
-    return RecordHolders.lossOnStop(cluster.safety().evicting(pods("0")), "test");
   }
 
   private static RequiredMembers required(TestCluster cluster) {
