@@ -370,6 +370,8 @@ class RecordHoldersTest {
     loseVolume(withoutCluster(cluster.without("demo-0-1")), "demo-0-1");
 
     assertThat(required(cluster)).isEqualTo(new RequiredMembers(pods("0 2"), 2));
+    assertThat(cluster.lastResult().events())
+        .anyMatch(event -> event.reason().equals("ScaleDownRolledBack"));
     assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(3);
     assertThat(loss(cluster)).isEmpty();
   }

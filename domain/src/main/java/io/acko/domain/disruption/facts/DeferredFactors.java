@@ -64,7 +64,11 @@ public final class DeferredFactors {
    * full, because the lower factor gives it room.
    */
   public static List<String> awaitedPods(SafetyContext context) {
+    // The new stable state counts only once it is in the status, because that write can fail.
     return context
+        .observed()
+        .storedState()
+        .disruption()
         .lastStable()
         .filter(_ -> FullNodes.of(context).isEmpty())
         .map(stable -> new RecordHolders(context, stable))

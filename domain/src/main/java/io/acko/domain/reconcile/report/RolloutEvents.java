@@ -9,6 +9,7 @@ import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
@@ -101,6 +102,7 @@ public final class RolloutEvents {
     if (!rollback.equals(before.operatorState().disruption().scaleDownRollback())) {
       rollback.map(RolloutEvents::rolledBack).ifPresent(events::add);
     }
+    undoneScaleDown(before, after).map(RolloutEvents::rolledBack).ifPresent(events::add);
     return events;
   }
 
@@ -152,6 +154,29 @@ public final class RolloutEvents {
         "%s is scaled up again, because records are missing: %s. A pod that returns with its PVC can bring back deleted records; delete them again, then run acko restart --refill"
             .formatted(rollback.statefulSet(), rollback.missing()),
         "undone/" + rollback.generation() + "/" + rollback.replicas());
+  }
+
+  /** Finds a scale-down that has ended although its pod is still needed as a member. */
+  private static Optional<ScaleDownRollback> undoneScaleDown(
+      ClusterStatus before, ClusterStatus after) {
+    DisruptionState state = after.operatorState().disruption();
+    return before
+        .operatorState()
+        .journal()
+        .scaleDown()
+        .filter(removal -> removal.wasReady() && state.journal().scaleDown().isEmpty())
+        .map(removal -> (DisruptionType.ScaleDown) removal.type())
+        .filter(
+            removal ->
+                state.scaleDownRollback().isEmpty()
+                    && state.replicasOf(removal.statefulSet()) >= removal.replicas())
+        .map(
+            removal ->
+                new ScaleDownRollback(
+                    removal.statefulSet(),
+                    removal.replicas(),
+                    "the removed pod may have their last copies",
+                    after.observedGeneration()));
   }
 
   private static boolean isRollingBack(ClusterStatus status) {

@@ -85,7 +85,9 @@ class PastFailuresTest {
     "a ConfigMap is edited after a write whose response was lost, swarm, 3001066",
     "a PVC template is reverted after its pods were scheduled, mistakes, 3002811",
     "the factor is lowered to 1 while a drained pod is away, swarm, 3002805",
-    "the settings are read while a hold ends, short, 3001874"
+    "the settings are read while a hold ends, short, 3001874",
+    "a removed pod returns because another one has lost its volume, short, 3004173",
+    "the status write fails when a deferred factor is lowered, short, 3004280"
   })
   void hasNoViolations(String situation, String profile, long seed) {
     SimulationResult outcome = Simulation.run(Scenario.of(Profile.parse(profile), seed));
