@@ -218,12 +218,18 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
     long emptied = stable.pods().size() - intact;
     int replicas = stable.storage().replicas().getOrDefault(client.namespace(), Integer.MAX_VALUE);
     if (after.possibleDataLoss().orElseThrow().namespaces().contains(client.namespace())
-        && emptied < replicas) {
+        && emptied < replicas
+        && members.stream().noneMatch(one -> hasLostStorage(one) && servedAlone(one))) {
       violations.report(
           this,
           "RecordsMayBeLost although only %d of %d replicas lost their storage"
               .formatted(emptied, replicas));
     }
+  }
+
+  /** The records that a server has accepted as a cluster of one have no second replica. */
+  private static boolean servedAlone(Member member) {
+    return member.server().filter(server -> server.clusterView().size() == 1).isPresent();
   }
 
   private boolean hasLostStorage(Member member) {
