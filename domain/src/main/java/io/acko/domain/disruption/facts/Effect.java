@@ -137,7 +137,10 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean sk
                 || cluster.acceptsInAllNamespaces(Loss.onlyOn(List.of(pod))));
     boolean harmless =
         switch (facts.membership()) {
-          case ORPHAN -> true;
+          // An orphan's server still runs, so an unknown state of another node blocks its stop.
+          case ORPHAN ->
+              cluster.observed().servers().stream()
+                  .allMatch(server -> cluster.node(server.pod()).known().isPresent());
           case REFUSED -> facts.data() == PodFacts.Data.NONE;
           case NEVER_JOINED, STOPPED ->
               !cluster.hasLostVolume(pod) && EphemeralStorage.volumesAtRisk(others, pod).isEmpty();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.WriteStep;
@@ -13,6 +14,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.RestartReason;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -191,6 +193,17 @@ class ReplicationFactorPolicyTest {
         .singleElement()
         .satisfies(step -> assertThat(step.target().name()).isEqualTo("demo-0-1"))
         .isInstanceOf(WriteStep.Delete.class);
+  }
+
+  @Test
+  void noPolicyMayReplaceAnOrphanWhileAnotherNodeIsUnknown() {
+    TestCluster cluster =
+        shutOut(reported(TestCluster.stable(3).withSpec(THREE_COPIES)), "demo-0-1");
+    DisruptionRequest repair = DisruptionRequest.repair("demo-0-1", RestartReason.CONFIG_CHANGED);
+    assertThat(cluster.context().isSafe(repair)).isTrue();
+
+    cluster.pod("demo-0-2").unreachable();
+    assertThat(cluster.context().isSafe(repair)).isFalse();
   }
 
   @Test

@@ -216,10 +216,16 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
             .filter(one -> !(hasStopped(one) && removed.contains(one.pod().key().name())))
             .count();
     long emptied = stable.pods().size() - intact;
-    int replicas = stable.storage().replicas().getOrDefault(client.namespace(), Integer.MAX_VALUE);
+    long replicas =
+        members.stream()
+            .filter(this::hasLostStorage)
+            .flatMap(one -> one.server().stream())
+            .mapToLong(this::lastReplicas)
+            .reduce(
+                stable.storage().replicas().getOrDefault(client.namespace(), Integer.MAX_VALUE),
+                Math::min);
     if (after.possibleDataLoss().orElseThrow().namespaces().contains(client.namespace())
-        && emptied < replicas
-        && members.stream().noneMatch(one -> hasLostStorage(one) && servedAlone(one))) {
+        && emptied < replicas) {
       violations.report(
           this,
           "RecordsMayBeLost although only %d of %d replicas lost their storage"
@@ -227,9 +233,17 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
     }
   }
 
-  /** The records that a server has accepted as a cluster of one have no second replica. */
-  private static boolean servedAlone(Member member) {
-    return member.server().filter(server -> server.clusterView().size() == 1).isPresent();
+  /**
+   * Returns how many replicas a new record got when this server last ran. That can be fewer than in
+   * the last stable state, if the server ran alone or its factor had been lowered.
+   */
+  private long lastReplicas(Server server) {
+    if (server.nodeNamespace(client.namespace()).isEmpty()) {
+      return Integer.MAX_VALUE;
+    }
+    return server.clusterView().size() == 1
+        ? 1
+        : server.setting(client.namespace(), "replication-factor");
   }
 
   private boolean hasLostStorage(Member member) {
