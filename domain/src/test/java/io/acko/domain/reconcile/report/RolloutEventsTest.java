@@ -118,7 +118,7 @@ class RolloutEventsTest {
   }
 
   @Test
-  void rejectedDynamicChangeEmitsOneRollbackAndOneDegradation() {
+  void rejectedDynamicChangeEmitsOneRollbackAndOnePermanentError() {
     cluster.withSpec(with("enableDynamicConfigUpdate", JsonValue.of(true)));
     cluster.status(Statuses.applied(cluster.status(), cluster.spec().document()));
     cluster
@@ -129,7 +129,8 @@ class RolloutEventsTest {
 
     assertThat(reasons)
         .filteredOn(reason -> !reason.equals("PDBUpdated"))
-        .containsExactly("DynamicConfigRollback", "DynamicConfigDegraded");
+        .containsExactly(
+            "DynamicConfigRollback", "PermanentError", "ConfigMapUpdated", "StatefulSetUpdated");
   }
 
   private ClusterSpec with(String field, JsonValue value) {
