@@ -229,9 +229,12 @@ final class OutcomeEvaluator {
     if (decision.specAccepted() && !decision.observed().resource().isSpecAccepted()) {
       return rollout.withRejected(new TreeMap<>());
     }
+    // During a dynamic change, only the preflight of a newer spec can fail for the same reason.
     boolean isRecorded =
         breaker.state() instanceof BreakerOpenState open
-            && rollout.rejection().map(Failure::message).equals(Optional.of(open.message()));
+            && open.reason() == FailureReason.REJECTED_BY_AEROSPIKE
+            && rollout.rejection().isPresent()
+            && decision.observed().resource().isSpecAccepted();
     return isRecorded ? rollout.withStage(Stage.RESTORED) : rollout;
   }
 

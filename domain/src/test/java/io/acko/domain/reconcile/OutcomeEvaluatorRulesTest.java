@@ -470,7 +470,11 @@ class OutcomeEvaluatorRulesTest {
         row("the breaker records it", r -> r.mode(fails), "RESTORED [error]"),
         row(
             "another failure opens the breaker",
-            r -> r.mode(new ReconcileMode.Invalid(CRASH)),
+            r -> r.mode(new ReconcileMode.Invalid(INVALID)),
+            "RESTORING [error]"),
+        row(
+            "the preflight of a newer spec fails",
+            r -> r.spec("{size: 4}").mode(new ReconcileMode.Invalid(CRASH)),
             "RESTORING [error]"),
         row("the rollback is refused", r -> r.ran(SET_CONFIG, refused), "RESTORING [error]"),
         row("a new spec is accepted", r -> r.spec("{size: 4}"), "RESTORING []"));
