@@ -23,6 +23,21 @@ public final class NamespacePresence {
     return desired(observed).stream().anyMatch(name -> lacks(observed, pod, name));
   }
 
+  /** Returns whether only this pod has a namespace of which the spec requires several replicas. */
+  public static boolean isOnlyPodWithAny(ObservedCluster observed, String pod) {
+    Map<String, Integer> factors = ReplicationFactors.of(observed.resource().spec()).byNamespace();
+    return factors.entrySet().stream()
+        .filter(factor -> factor.getValue() > 1)
+        .map(Map.Entry::getKey)
+        .anyMatch(
+            name ->
+                observed.pods().stream()
+                    .map(ObservedPod::name)
+                    .filter(other -> !lacks(observed, other, name))
+                    .toList()
+                    .equals(List.of(pod)));
+  }
+
   /** Returns whether the spec has the namespace. */
   public static boolean isInSpec(SafetyContext context, String name) {
     return desired(context.observed()).contains(name);

@@ -174,6 +174,8 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
    * Returns whether a pod must be restarted although a scale-down will remove it. A pod that serves
    * but fails its readiness probe blocks the restart or removal of every other pod. If another pod
    * must be restarted or removed first, the scale-down might never reach this pod.
+   *
+   * <p>The pod also restarts if it must receive the second replica of a new Aerospike namespace.
    */
   private boolean mustRestartBeforeRemoval(ObservedPod surplus) {
     RackTopology topology = safety.topology();
@@ -182,7 +184,19 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
             && topology.statefulSets().stream()
                 .filter(set -> set.surplus() > 0)
                 .allMatch(set -> set.lastPod().equals(surplus.name()));
-    return surplus.isJoining() && !isRemovedNext;
+    return (surplus.isJoining() && !isRemovedNext) || needsSecondReplica();
+  }
+
+  /**
+   * Returns whether the only pod that stays and is due is also the only pod with some namespace.
+   * This happens if the spec changes again while a rack is being replaced. Restarting that pod
+   * first would lose records that are only in memory.
+   */
+  private boolean needsSecondReplica() {
+    List<ObservedPod> staying =
+        due.stream().filter(pod -> !safety.topology().isSurplus(pod.name())).toList();
+    return staying.size() == 1
+        && NamespacePresence.isOnlyPodWithAny(observed, staying.getFirst().name());
   }
 
   private boolean includesMove(List<ObservedPod> pods) {

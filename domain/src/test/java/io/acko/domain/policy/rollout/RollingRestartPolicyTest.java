@@ -8,6 +8,7 @@ import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ReconcileDecision;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -343,6 +345,31 @@ class RollingRestartPolicyTest {
     assertThat(cluster.status().phaseReason()).contains("demo-0-2 formed a separate cluster");
     cluster.accept(Loss.onlyOn(List.of("demo-0-2")), "test");
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, demo-1-0, demo-0-6", "2, demo-1-0 demo-0-6, demo-1-0", "1, demo-1-0, demo-1-0"})
+  void surplusPodRestartsFirstOnlyToGiveANewNamespaceItsSecondReplica(
+      int factor, String podsWithNamespace, String first) {
+    ClusterSpec moved =
+        with(
+            2,
+"""
+{rackConfig: {racks: [{id: 1}]}, aerospikeConfig: {namespaces: [
+  {name: test, replication-factor: 2, storage-engine: {type: memory, data-size: 1G}},
+  {name: more, replication-factor: %d, storage-engine: {type: memory, data-size: 1G}}]}}
+"""
+                .formatted(factor));
+    TestCluster cluster = TestCluster.stable(7).withSpec(moved);
+    cluster.addPod("demo-1-0", 1, TestCluster.KEY);
+    cluster.withSpec(TestCluster.changed(moved));
+    for (String pod : podsWithNamespace.split(" ", -1)) {
+      cluster.pod(pod).responses().set("namespaces", "test;more");
+    }
+
+    assertThat(RollingRestartPlan.of(cluster.safety()).next())
+        .map(ObservedPod::name)
+        .containsExactly(first);
   }
 
   private static void astray(TestCluster cluster, String pod) {
