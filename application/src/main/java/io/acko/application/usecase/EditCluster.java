@@ -3,7 +3,7 @@ package io.acko.application.usecase;
 import io.acko.application.port.kubernetes.ClusterEditor;
 import io.acko.application.port.kubernetes.ClusterReader;
 import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.FailureKind;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.StepOutcome;
@@ -72,8 +72,13 @@ public final class EditCluster {
   }
 
   private static String fix(Failure failure) {
-    return failure.kind() == FailureKind.PERMANENT
-        ? "correct the reported error"
-        : "the change may have been applied; check the resource before trying again";
+    // A server error can also occur after the write was stored.
+    boolean mayBeApplied =
+        failure instanceof Failure.NoResponse
+            || failure instanceof Failure.Unexpected
+            || failure.reason() == FailureReason.API_SERVER_ERROR;
+    return mayBeApplied
+        ? "the change may have been applied; check the resource before trying again"
+        : "nothing was changed; correct the reported error and try again";
   }
 }

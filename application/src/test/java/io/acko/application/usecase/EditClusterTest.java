@@ -97,6 +97,33 @@ class EditClusterTest {
             EditResult.Rejected.class, no -> assertThat(no.why()).contains("by you"));
   }
 
+  @Test
+  void saysThatAChangeMayBeAppliedOnlyIfTheOutcomeIsUnknown() {
+    assertThat(
+            List.of(
+                FailureReason.FORBIDDEN,
+                FailureReason.UNAUTHORIZED,
+                FailureReason.WEBHOOK_DENIED,
+                FailureReason.WEBHOOK_UNAVAILABLE,
+                FailureReason.REJECTED_BY_API_SERVER))
+        .allSatisfy(
+            reason ->
+                assertThat(adviceAfter(new Failure.Rejected(reason, "no")))
+                    .startsWith("nothing was changed"));
+    assertThat(
+            List.of(
+                new Failure.NoResponse(FailureReason.TIMEOUT, "late"),
+                new Failure.Rejected(FailureReason.API_SERVER_ERROR, "etcd"),
+                new Failure.Unexpected("interrupted")))
+        .allSatisfy(failure -> assertThat(adviceAfter(failure)).contains("may have been applied"));
+  }
+
+  private String adviceAfter(Failure failure) {
+    api.stored = Optional.of(cluster("7", JsonObject.EMPTY));
+    api.answers.add(new StepOutcome.Failed(failure));
+    return ((EditResult.Rejected) tested.apply(KEY, new PauseEdit())).fix();
+  }
+
   private static JsonObject cluster(String version, JsonObject spec) {
     JsonObject metadata =
         JsonObject.build().put("uid", "u").put("resourceVersion", version).build();
