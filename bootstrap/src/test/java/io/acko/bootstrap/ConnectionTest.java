@@ -102,4 +102,18 @@ class ConnectionTest {
 
     assertThat(result.err()).contains("without the pod settings of team/demo");
   }
+
+  @Test
+  void aFailedLoginIsTriedAndReportedOnce() throws IOException {
+    Path runs = folder.resolve("runs");
+    String exec =
+        "exec: {apiVersion: v1, command: sh, args: [-c, 'echo run >> \"$0\"; exit 3', '%s']}"
+            .formatted(runs);
+    Files.writeString(Path.of(kubeconfig), KUBECONFIG.replace("token: none", exec));
+
+    CliRunner.Result result = new CliRunner().run("status", "demo", "--kubeconfig", kubeconfig);
+
+    assertThat(result.err()).hasLineCount(1).contains("user 'me'", "exit code 3");
+    assertThat(runs).hasContent("run");
+  }
 }

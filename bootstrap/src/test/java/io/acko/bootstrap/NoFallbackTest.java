@@ -2,21 +2,17 @@ package io.acko.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.client.Config;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A command answers for exactly the input that the user gave, or fails with the reason. */
-@Isolated("hides the kubeconfig of this machine with a system property")
 class NoFallbackTest {
   private static final String FILE = "src/test/resources/io/acko/bootstrap/given/merge-key.yaml";
   private static final String NEXT = "\n---\n";
@@ -30,13 +26,7 @@ class NoFallbackTest {
 
   @Test
   void planWithoutKubeconfigFails() {
-    Assumptions.assumeTrue(System.getenv("KUBERNETES_SERVICE_HOST") == null, "runs in a pod");
-    System.setProperty(Config.KUBERNETES_AUTH_TRYKUBECONFIG_SYSTEM_PROPERTY, "false");
-    try {
-      assertFails(run(cluster, "plan -"), 2, "no kubeconfig was found");
-    } finally {
-      System.clearProperty(Config.KUBERNETES_AUTH_TRYKUBECONFIG_SYSTEM_PROPERTY);
-    }
+    assertFails(run(cluster, "plan -"), 2, "no kubeconfig was found");
   }
 
   @ParameterizedTest

@@ -41,8 +41,7 @@ final class KubernetesConnector implements ClusterConnector {
 
   @Override
   public boolean isConfigured(Optional<String> kubeconfig) {
-    return !environment.getOrDefault("KUBECONFIG", "").isBlank()
-        || KubernetesSettings.isConfigured(settings(kubeconfig).kubeconfig());
+    return KubernetesSettings.isConfigured(settings(kubeconfig).kubeconfig(), environment);
   }
 
   private OperatorSettings settings(Optional<String> kubeconfig) {

@@ -54,6 +54,7 @@ import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.application.port.kubernetes.WebhookCertificateStore;
 import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
+import io.acko.domain.failure.Reading;
 import java.lang.reflect.Constructor;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -109,18 +110,31 @@ public final class KubernetesModule extends AbstractModule {
         .in(Singleton.class);
   }
 
+  /**
+   * Returns an error as a value. Guice calls a provider that throws again for every dependent
+   * binding, which would repeat a failed login many times.
+   */
   @Provides
   @Singleton
-  static KubernetesSession session(KubernetesSettings settings, RequestMetrics metrics) {
-    return new KubernetesSession(
-        KubernetesClients.create(
-            settings.kubeconfig(),
-            settings.context(),
-            settings.version(),
-            settings.requestTimeout(),
-            metrics),
-        KubernetesClients.create(
-            settings.kubeconfig(), settings.context(), settings.version(), LEASE_REQUEST, metrics));
+  static Reading<KubernetesClients> clients(KubernetesSettings settings) {
+    try {
+      return new Reading.Known<>(KubernetesClients.of(settings.kubeconfig(), settings.context()));
+    } catch (IllegalStateException unusable) {
+      return new Reading.Unknown<>(String.valueOf(unusable.getMessage()));
+    }
+  }
+
+  @Provides
+  @Singleton
+  static KubernetesSession session(
+      Reading<KubernetesClients> configured, KubernetesSettings settings, RequestMetrics metrics) {
+    return switch (configured) {
+      case Reading.Unknown<KubernetesClients>(String why) -> throw new IllegalStateException(why);
+      case Reading.Known(KubernetesClients clients) ->
+          new KubernetesSession(
+              clients.create(settings.version(), settings.requestTimeout(), metrics),
+              clients.create(settings.version(), LEASE_REQUEST, metrics));
+    };
   }
 
   @Provides

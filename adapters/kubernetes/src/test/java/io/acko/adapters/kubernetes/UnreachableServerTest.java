@@ -69,12 +69,8 @@ class UnreachableServerTest {
   void begin() {
     environment = new ApiContractEnvironment(controlPlane);
     client =
-        KubernetesClients.create(
-            Optional.of(controlPlane.kubeconfig()),
-            Optional.empty(),
-            "test",
-            TIMEOUT,
-            new RequestMetrics());
+        KubernetesClients.of(Optional.of(controlPlane.kubeconfig()), Optional.empty())
+            .create("test", TIMEOUT, new RequestMetrics());
     api = new RestClient(client, TIMEOUT);
     ConversionCache conversions = new ConversionCache();
     watch = new InformerClusterWatch(client, Set.of(), conversions, Instant::now);

@@ -7,10 +7,13 @@ import io.acko.domain.failure.RejectionRules;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.StepOutcome;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Maps API server responses and exceptions to step outcomes. What an error of the API server means
@@ -18,6 +21,7 @@ import java.util.function.Supplier;
  */
 public final class KubernetesFailureMapper {
   private static final int MAX_MESSAGE_LENGTH = 1024;
+  private static final int MAX_CAUSES = 10;
 
   /** Sends a write request and maps its response to an outcome. Never throws. */
   public StepOutcome write(Supplier<ApiResponse> request) {
@@ -52,12 +56,12 @@ public final class KubernetesFailureMapper {
   /** Classifies an exception. The request may have been applied. */
   public Failure failure(Throwable thrown) {
     Throwable cause = thrown;
-    for (int depth = 0; depth < 10; depth++) {
+    for (int depth = 0; depth < MAX_CAUSES; depth++) {
       if (cause instanceof TimeoutException || cause instanceof InterruptedIOException) {
-        return new Failure.NoResponse(FailureReason.TIMEOUT, text(cause));
+        return new Failure.NoResponse(FailureReason.TIMEOUT, describe(cause));
       }
       if (cause instanceof IOException) {
-        return new Failure.NoResponse(FailureReason.UNREACHABLE, text(cause));
+        return new Failure.NoResponse(FailureReason.UNREACHABLE, describe(cause));
       }
       Throwable deeper = cause.getCause();
       if (deeper == null) {
@@ -65,7 +69,7 @@ public final class KubernetesFailureMapper {
       }
       cause = deeper;
     }
-    return new Failure.Unexpected(text(thrown));
+    return new Failure.Unexpected(describe(thrown));
   }
 
   /** Returns the outcome for an object or field that has another owner or field manager. */
@@ -77,9 +81,27 @@ public final class KubernetesFailureMapper {
     return new StepOutcome.Failed(failure);
   }
 
-  private static String text(Throwable thrown) {
-    String message = thrown.getMessage();
-    return truncate(thrown.getClass().getSimpleName() + (message == null ? "" : ": " + message));
+  /** Describes the root cause of an exception. The outer ones say only "An error has occurred". */
+  public static String describe(Throwable thrown) {
+    Throwable root = rootCause(thrown);
+    if (root instanceof KubernetesClientException rejected
+        && rejected.getStatus() != null
+        && rejected.getStatus().getMessage() != null) {
+      return truncate(rejected.getStatus().getMessage());
+    }
+    String type = root.getClass().getSimpleName();
+    String message = root.getMessage();
+    if (message == null) {
+      return type;
+    }
+    return truncate(root instanceof IOException ? message : type + ": " + message);
+  }
+
+  static Throwable rootCause(Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSES)
+        .toList()
+        .getLast();
   }
 
   private static String truncate(String message) {

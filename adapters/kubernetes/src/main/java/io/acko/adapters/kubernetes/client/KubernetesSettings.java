@@ -3,6 +3,7 @@ package io.acko.adapters.kubernetes.client;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -39,8 +40,8 @@ public record KubernetesSettings(
   }
 
   /** Returns whether a kubeconfig or an in-cluster configuration is available. */
-  public static boolean isConfigured(Optional<Path> kubeconfig) {
-    return KubernetesClients.isConfigured(kubeconfig);
+  public static boolean isConfigured(Optional<Path> kubeconfig, Map<String, String> environment) {
+    return KubeconfigContext.isConfigured(kubeconfig, environment);
   }
 
   /** Returns the defaults: all namespaces and a request timeout of 10 seconds. */

@@ -21,7 +21,7 @@ record RequestKind(String verb, String resource) {
   static RequestKind of(String method, URI uri) {
     List<String> path =
         Arrays.stream(uri.getPath().split("/", -1)).filter(part -> !part.isEmpty()).toList();
-    List<String> rest = inNamespace(belowVersion(path));
+    List<String> rest = inNamespace(belowVersion(withoutPrefix(path)));
     if (rest.isEmpty()) {
       return new RequestKind(
           verb(method, uri, /* named= */ true), path.isEmpty() ? "/" : path.getFirst());
@@ -30,6 +30,11 @@ record RequestKind(String verb, String resource) {
     boolean named = rest.size() > 1;
     String resource = rest.size() > 2 ? rest.get(0) + "/" + rest.get(2) : rest.getFirst();
     return new RequestKind(verb(method, uri, named), resource);
+  }
+
+  /** Strips the path of the server's URL, such as a gateway's {@code /k8s/clusters/NAME}. */
+  private static List<String> withoutPrefix(List<String> path) {
+    return path.stream().dropWhile(part -> !part.equals("api") && !part.equals("apis")).toList();
   }
 
   /** Strips {@code /api/v1} or {@code /apis/GROUP/VERSION}. Other paths have no resource. */

@@ -1,5 +1,6 @@
 package io.acko.adapters.kubernetes.informer;
 
+import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.informers.ExceptionHandler;
 import java.util.Optional;
@@ -46,7 +47,12 @@ final class InformerErrors implements ExceptionHandler {
                   + resource
                   + scope
                   + "; apply the roles that acko rbac prints";
-          default -> "The operator cannot list " + resource + scope + ": " + rootCause(failure);
+          default ->
+              "The operator cannot list "
+                  + resource
+                  + scope
+                  + ": "
+                  + KubernetesFailureMapper.describe(failure);
         };
     if (!message.equals(last)) {
       LOG.warn("{}", message);
@@ -73,10 +79,5 @@ final class InformerErrors implements ExceptionHandler {
       return error.getCode();
     }
     return cause == null ? 0 : code(cause);
-  }
-
-  private static Throwable rootCause(Throwable failure) {
-    Throwable cause = failure.getCause();
-    return cause == null ? failure : rootCause(cause);
   }
 }

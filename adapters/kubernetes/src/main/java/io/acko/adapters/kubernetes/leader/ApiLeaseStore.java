@@ -6,6 +6,7 @@ import io.acko.adapters.kubernetes.client.ApiResponse;
 import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
 import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
 import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
+import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.domain.json.JsonObject;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
@@ -47,7 +48,7 @@ public final class ApiLeaseStore implements LeaseStore {
       case Rejected rejected when rejected.code() == 404 -> new Absent();
       case Rejected rejected when rejected.code() == 409 -> new Conflict();
       case Rejected rejected -> new Unknown(rejected.message());
-      case NoResponse(Throwable cause) -> new Unknown(String.valueOf(cause));
+      case NoResponse(Throwable cause) -> new Unknown(KubernetesFailureMapper.describe(cause));
     };
   }
 

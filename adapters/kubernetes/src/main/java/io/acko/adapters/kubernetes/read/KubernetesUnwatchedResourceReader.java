@@ -4,6 +4,7 @@ import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
 import io.acko.adapters.kubernetes.client.ApiResponse.NoResponse;
 import io.acko.adapters.kubernetes.client.ApiResponse.Rejected;
+import io.acko.adapters.kubernetes.client.KubernetesFailureMapper;
 import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
@@ -237,7 +238,8 @@ public final class KubernetesUnwatchedResourceReader implements UnwatchedResourc
                 ? new ObjectLookup.Absent()
                 : new ObjectLookup.KindUnknown();
         case Rejected rejected -> new ObjectLookup.Failed(rejected.message());
-        case NoResponse(Throwable cause) -> new ObjectLookup.Failed(String.valueOf(cause));
+        case NoResponse(Throwable cause) ->
+            new ObjectLookup.Failed(KubernetesFailureMapper.describe(cause));
       };
     } catch (RuntimeException e) {
       return new ObjectLookup.Failed(String.valueOf(e));

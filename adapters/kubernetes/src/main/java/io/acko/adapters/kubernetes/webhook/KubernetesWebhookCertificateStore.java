@@ -137,7 +137,8 @@ public final class KubernetesWebhookCertificateStore implements WebhookCertifica
         case Accepted(JsonObject body) -> new ReadResult.Found<>(body);
         case Rejected rejected when rejected.code() == 404 -> new ReadResult.NotFound<>();
         case Rejected rejected -> new ReadResult.Unknown<>(rejected.message());
-        case NoResponse(Throwable cause) -> new ReadResult.Unknown<>(String.valueOf(cause));
+        case NoResponse(Throwable cause) ->
+            new ReadResult.Unknown<>(KubernetesFailureMapper.describe(cause));
       };
     } catch (RuntimeException e) {
       return new ReadResult.Unknown<>(String.valueOf(e));

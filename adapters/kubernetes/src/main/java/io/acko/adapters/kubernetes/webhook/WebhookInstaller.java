@@ -13,7 +13,6 @@ import io.acko.domain.json.JsonNull;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.ByteArrayInputStream;
@@ -62,20 +61,15 @@ public final class WebhookInstaller {
       try {
         client.resource(object).fieldManager(FIELD_MANAGER).forceConflicts().serverSideApply();
       } catch (KubernetesClientException e) {
-        errors.add(object.getKind() + " " + object.getMetadata().getName() + ": " + why(e));
+        errors.add(
+            object.getKind()
+                + " "
+                + object.getMetadata().getName()
+                + ": "
+                + KubernetesFailureMapper.describe(e));
       }
     }
     return List.copyOf(errors);
-  }
-
-  /**
-   * Returns the API server's error message. If there is none, describes the root cause, because the
-   * exception's own message omits it.
-   */
-  private static String why(KubernetesClientException e) {
-    return Optional.ofNullable(e.getStatus())
-        .map(Status::getMessage)
-        .orElseGet(() -> new KubernetesFailureMapper().failure(e).message());
   }
 
   /** Removes the cert-manager CA injection annotations, and returns any error messages. */
@@ -100,7 +94,7 @@ public final class WebhookInstaller {
       case Accepted _ -> Optional.empty();
       case Rejected rejected when rejected.code() == 404 -> Optional.empty();
       case Rejected rejected -> Optional.of(rejected.message());
-      case NoResponse(Throwable cause) -> Optional.of(String.valueOf(cause));
+      case NoResponse(Throwable cause) -> Optional.of(KubernetesFailureMapper.describe(cause));
     };
   }
 

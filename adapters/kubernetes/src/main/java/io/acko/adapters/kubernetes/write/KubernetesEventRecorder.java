@@ -92,7 +92,8 @@ public final class KubernetesEventRecorder implements EventRecorder {
       case Rejected duplicate when duplicate.reason().equals("AlreadyExists") -> {}
       case Rejected terminating when terminating.answer().hasCause("NamespaceTerminating") -> {}
       case Rejected rejected -> logFailure(about, clusterEvent, rejected.message());
-      case NoResponse(Throwable cause) -> logFailure(about, clusterEvent, String.valueOf(cause));
+      case NoResponse(Throwable cause) ->
+          logFailure(about, clusterEvent, KubernetesFailureMapper.describe(cause));
     }
   }
 

@@ -21,6 +21,7 @@ class RequestKindTest {
     "PUT,/apis/coordination.k8s.io/v1/namespaces/x/leases/acko,update,leases",
     "DELETE,/api/v1/namespaces/data/pods/a-0,delete,pods",
     "DELETE,/api/v1/namespaces/data/pods,deletecollection,pods",
+    "GET,/k8s/clusters/c/api/v1/pods,list,pods",
     "GET,/version,get,version",
     "GET,/apis,get,apis",
     "GET,/,get,/",

@@ -59,12 +59,8 @@ class InformerClusterObserverTest extends ClusterObserverContract {
 
   private void follow(Set<String> namespaces) {
     client =
-        KubernetesClients.create(
-            Optional.of(controlPlane.kubeconfig()),
-            Optional.empty(),
-            "test",
-            Duration.ofSeconds(10),
-            new RequestMetrics());
+        KubernetesClients.of(Optional.of(controlPlane.kubeconfig()), Optional.empty())
+            .create("test", Duration.ofSeconds(10), new RequestMetrics());
     ConversionCache conversions = new ConversionCache();
     watch = new InformerClusterWatch(client, namespaces, conversions, Instant::now);
     observer =

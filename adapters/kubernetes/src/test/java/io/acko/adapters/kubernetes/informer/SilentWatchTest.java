@@ -43,12 +43,8 @@ class SilentWatchTest {
 
   private void startCaches(Duration requestTimeout) {
     client =
-        KubernetesClients.create(
-            Optional.of(controlPlane.kubeconfig()),
-            Optional.empty(),
-            "test",
-            requestTimeout,
-            new RequestMetrics());
+        KubernetesClients.of(Optional.of(controlPlane.kubeconfig()), Optional.empty())
+            .create("test", requestTimeout, new RequestMetrics());
     startCaches();
   }
 

@@ -38,12 +38,8 @@ class LeaderElectionLoopTest {
   @BeforeEach
   void begin() {
     client =
-        KubernetesClients.create(
-            Optional.of(controlPlane.kubeconfig()),
-            Optional.empty(),
-            "test",
-            REQUEST,
-            new RequestMetrics());
+        KubernetesClients.of(Optional.of(controlPlane.kubeconfig()), Optional.empty())
+            .create("test", REQUEST, new RequestMetrics());
     namespace = ScratchNamespace.create(client, "lease");
   }
 

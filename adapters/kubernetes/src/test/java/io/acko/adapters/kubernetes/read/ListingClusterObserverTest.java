@@ -62,12 +62,8 @@ class ListingClusterObserverTest extends ClusterObserverContract {
     var set = environment.create(cluster.key(), StatefulSets.of(cluster));
     environment.createPod(cluster.key(), cluster.names().pod(0, 0), set.ref(), set.uid());
     try (KubernetesClient client =
-        KubernetesClients.create(
-            Optional.of(controlPlane.kubeconfig()),
-            Optional.empty(),
-            "test",
-            TIMEOUT,
-            new RequestMetrics())) {
+        KubernetesClients.of(Optional.of(controlPlane.kubeconfig()), Optional.empty())
+            .create("test", TIMEOUT, new RequestMetrics())) {
       ConversionCache conversions = new ConversionCache();
       InformerClusterWatch watch =
           new InformerClusterWatch(

@@ -54,12 +54,8 @@ class KubernetesResourceWriterTest extends ResourceWriterContract {
   void begin() {
     environment = new ApiContractEnvironment(controlPlane);
     client =
-        KubernetesClients.create(
-            Optional.of(controlPlane.kubeconfig()),
-            Optional.empty(),
-            "test",
-            Duration.ofSeconds(10),
-            new RequestMetrics());
+        KubernetesClients.of(Optional.of(controlPlane.kubeconfig()), Optional.empty())
+            .create("test", Duration.ofSeconds(10), new RequestMetrics());
   }
 
   @AfterEach
