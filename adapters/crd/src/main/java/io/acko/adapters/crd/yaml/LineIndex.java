@@ -16,8 +16,6 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
  *     object itself
  */
 public record LineIndex(Map<String, Integer> byPath) {
-  /** The maximum nesting depth. No valid resource reaches it, but a recursive alias exceeds it. */
-  private static final int MAX_DEPTH = 64;
 
   public LineIndex {
     byPath = Map.copyOf(byPath);
@@ -38,28 +36,6 @@ public record LineIndex(Map<String, Integer> byPath) {
     lines.put("", line(document));
     below("", document, lines);
     return new LineIndex(lines);
-  }
-
-  /** Whether the document is within the depth limit, which rules out recursive aliases. */
-  static boolean isWithinDepthLimit(Node document) {
-    return isAtMost(MAX_DEPTH, document);
-  }
-
-  private static boolean isAtMost(int depth, Node node) {
-    if (depth == 0) {
-      return false;
-    }
-    return switch (node) {
-      case MappingNode map ->
-          map.getValue().stream()
-              .allMatch(
-                  entry ->
-                      isAtMost(depth - 1, entry.getKeyNode())
-                          && isAtMost(depth - 1, entry.getValueNode()));
-      case SequenceNode list ->
-          list.getValue().stream().allMatch(item -> isAtMost(depth - 1, item));
-      default -> true;
-    };
   }
 
   /** Returns the index of a nested object, with paths relative to it. */

@@ -40,8 +40,6 @@ public final class YamlCodec {
   private static final Pattern INVISIBLE =
       Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\\n\\t]]");
 
-  private static final String TOO_DEEP = "is nested too deeply or contains a recursive alias";
-
   /**
    * The maximum length of the input, in code points. It is enough for all clusters of a large
    * installation with their status.
@@ -66,11 +64,10 @@ public final class YamlCodec {
             .setCodePointLimit(MAX_INPUT_LENGTH)
             .build();
     List<ParsedResource> found = new ArrayList<>();
+    ExpansionLimits limits = new ExpansionLimits(file);
     try {
       for (Node document : new Compose(settings).composeAllFromString(text)) {
-        if (!LineIndex.isWithinDepthLimit(document)) {
-          throw new InvalidYamlException(file + ": " + TOO_DEEP);
-        }
+        limits.check(document);
         MergeKeys.expand(file, document);
         // A constructor retains its objects, so each document gets a new one.
         Object plain =
@@ -89,7 +86,7 @@ public final class YamlCodec {
                   ? "a value does not match its '!!' type tag; remove the tag"
                   : e.getMessage()));
     } catch (StackOverflowError deep) { // The library has no depth limit.
-      throw new InvalidYamlException(file + ": " + TOO_DEEP);
+      throw new InvalidYamlException(file + ": " + ExpansionLimits.TOO_DEEP);
     }
     return found;
   }

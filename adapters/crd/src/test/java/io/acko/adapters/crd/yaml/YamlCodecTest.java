@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.acko.domain.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class YamlCodecTest {
 
@@ -53,6 +55,38 @@ class YamlCodecTest {
         .isInstanceOf(InvalidYamlException.class)
         .hasMessageContaining("c.yaml:1")
         .hasMessageContaining("just words");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "[@, @, @, @]",
+        "{<<: @, k: [@, @, @]}",
+        "{<<: [@, @, @, @]}",
+        "{[@, @, @, @]: x}"
+      })
+  void rejectsAliasesThatMultiply(String level) {
+    StringBuilder text = new StringBuilder("a0: &a0 {k: [1, 2, 3]}\n");
+    for (int i = 1; i <= 12; i++) {
+      text.append("a%d: &a%d %s\n".formatted(i, i, level.replace("@", "*a" + (i - 1))));
+    }
+
+    assertThatThrownBy(() -> YamlCodec.read("c.yaml", text.toString()))
+        .hasMessageStartingWith("c.yaml: the YAML aliases (*name) expand to more than");
+  }
+
+  @Test
+  void limitsRepeatedStringsAcrossDocuments() throws InvalidYamlException {
+    String document = "---\na: &a " + "x".repeat(10_000) + "\nb: [" + "*a, ".repeat(600) + "]\n";
+
+    assertThat(YamlCodec.read("c.yaml", document)).hasSize(1);
+    assertThatThrownBy(() -> YamlCodec.read("c.yaml", document + document))
+        .hasMessageContaining("aliases");
+  }
+
+  @Test
+  void doesNotLimitValuesThatAreWrittenOut() throws InvalidYamlException {
+    assertThat(YamlCodec.read("c.yaml", "a: &a\n" + "- x\n".repeat(100_001))).hasSize(1);
   }
 
   @Test
