@@ -23,6 +23,10 @@ import java.util.stream.Collectors;
  * from its Service. It gets no credentials, because a Community Edition server has no users.
  */
 final class ExporterSidecar {
+  /** The variable with the address on which the exporter listens. */
+  static final String BIND_HOST = "AGENT_BIND_HOST";
+
+  private static final List<String> EVERY_ADDRESS = List.of("", "0.0.0.0", "[::]");
 
   private static final JsonObject DEFAULT_RESOURCES =
       JsonObject.build().put("cpu", "200m").put("memory", "256Mi").build();
@@ -64,7 +68,7 @@ final class ExporterSidecar {
       List<String> harmless =
           switch (variable.text("name").orElse("")) {
             case "AGENT_BIND_PORT" -> List.of(String.valueOf(monitoring.port()));
-            case "AGENT_BIND_HOST" -> List.of("", "0.0.0.0", "[::]");
+            case BIND_HOST -> EVERY_ADDRESS;
             case "AGENT_PROMETHEUS" -> List.of("", "true");
             default -> List.of();
           };
@@ -74,6 +78,12 @@ final class ExporterSidecar {
       }
     }
     return true;
+  }
+
+  /** Returns whether the variable may make the exporter listen on every address of the pod. */
+  static boolean bindsEveryAddress(JsonObject variable) {
+    return variable.has("name", BIND_HOST)
+        && EVERY_ADDRESS.contains(variable.text("value").orElse(""));
   }
 
   /**

@@ -102,6 +102,27 @@ public final class NetworkPolicyManifest {
   }
 
   /**
+   * The policy that admits no connection to the preflight pods. It protects the user's sidecars,
+   * which may listen on any address. It also exists between preflights, so that the network plugin
+   * knows it before a pod starts.
+   */
+  public static Manifest ofPreflight(ObservedCluster observed, ObjectKind kind) {
+    JsonObject pods = labelled(PersistedKey.PREFLIGHT_OF.key(), observed.names().cluster().name());
+    return ManifestFragments.owned(
+        observed.resource(),
+        observed.names().preflightNetworkPolicy(kind),
+        CustomMetadata.read(JsonObject.EMPTY),
+        kind == ObjectKind.CILIUM_NETWORK_POLICY
+            // In Cilium, an empty rule admits nothing. In Kubernetes, it would admit everything.
+            ? JsonObject.build()
+                .put("endpointSelector", pods)
+                .put("ingress", JsonArray.of(JsonObject.EMPTY))
+            : JsonObject.build()
+                .put("podSelector", pods)
+                .put("policyTypes", ManifestFragments.strings("Ingress")));
+  }
+
+  /**
    * Returns the peers that may reach the service port. The operator is selected by its Kubernetes
    * namespace and not by labels, because any tenant could put those labels on a pod.
    */

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  * a change before any database pod is restarted.
  *
  * <p>The test should use the real configuration, so only two kinds of setting are changed: settings
- * with which the pod could reach the cluster or its data, and settings that work only in a database
- * pod.
+ * with which the pod could reach the cluster or its data or be reached by a client, and settings
+ * that work only in a database pod.
  *
  * @param scratchMounts where the server mounts the volumes that the preflight pod replaces with
  *     empty volumes
@@ -38,10 +38,11 @@ record PreflightConf(List<String> scratchMounts, boolean hostNetwork) {
       Pattern.compile("MY_POD_NAME|MY_(ALTERNATE_)?ACCESS_");
 
   ConfFile adapt(ConfFile conf) {
-    return conf.change(this::service, "service")
-        .change(this::network, "network")
-        .change(this::storage, "namespace", "storage-engine")
-        .change(this::logFile, "logging", "file");
+    return PreflightLoopback.conf(
+        conf.change(this::service, "service")
+            .change(this::network, "network")
+            .change(this::storage, "namespace", "storage-engine")
+            .change(this::logFile, "logging", "file"));
   }
 
   private ConfBlock service(ConfBlock service) {
@@ -50,6 +51,8 @@ record PreflightConf(List<String> scratchMounts, boolean hostNetwork) {
                 service,
                 setting ->
                     IDENTITY.contains(setting.name())
+                        // A server can pin itself only if it listens on a physical interface.
+                        || setting.name().equals("auto-pin")
                         || (hostNetwork && setting.name().equals("node-id-interface")))
             .with(List.of(new ConfSetting("cluster-name", "acko-preflight")));
     return own.values("node-id-interface").isPresent()

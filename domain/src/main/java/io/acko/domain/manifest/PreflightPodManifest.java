@@ -247,7 +247,7 @@ public final class PreflightPodManifest {
   }
 
   private JsonObject container(JsonObject real) {
-    JsonObject container = without(real, OMITTED_CONTAINER_FIELDS);
+    JsonObject container = PreflightLoopback.container(without(real, OMITTED_CONTAINER_FIELDS));
     if (container.get("volumeMounts").isPresent()) {
       container =
           container.with(

@@ -29,9 +29,9 @@ enum Dependency {
   /** The ConfigMap of a rack. */
   CONFIG_MAP,
   /**
-   * The creation of the headless Service or the network policy. Before the first pod exists, an
-   * update of the network policy is a dependency too. Later it is not, so that a failing update
-   * cannot block a running cluster.
+   * The creation of the headless Service or the database pods' network policy. Before the first pod
+   * exists, an update of the network policy is a dependency too. Later it is not, so that a failing
+   * update cannot block a running cluster.
    */
   NETWORK_CREATION,
   /**
@@ -58,7 +58,8 @@ enum Dependency {
           step instanceof WriteStep.Apply apply
               && switch (target.kind()) {
                 case NETWORK_POLICY, CILIUM_NETWORK_POLICY ->
-                    apply.expected().isEmpty() || context.isBeforeFirstPod();
+                    target.equals(context.names().networkPolicy(target.kind()))
+                        && (apply.expected().isEmpty() || context.isBeforeFirstPod());
                 default ->
                     apply.expected().isEmpty() && target.equals(context.names().headlessService());
               };

@@ -218,7 +218,7 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
               || ref.name().matches(Pattern.quote(cluster.name()) + "-\\d+-\\d+-pod");
       case POD_DISRUPTION_BUDGET -> // The Go operator also creates one per rack.
           ref.name().matches(Pattern.quote(cluster.name()) + "(-\\d+)?-pdb");
-      case NETWORK_POLICY, CILIUM_NETWORK_POLICY -> ref.equals(networkPolicy(ref.kind()));
+      case NETWORK_POLICY, CILIUM_NETWORK_POLICY -> networkPolicies(ref.kind()).contains(ref);
       case SERVICE_MONITOR -> ref.equals(serviceMonitor());
       case PROMETHEUS_RULE -> ref.equals(prometheusRule());
       // The StatefulSet controller adopts pods, and PVCs have no owner.
@@ -245,6 +245,16 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   /** Returns the network policy of the given kind. */
   public ObjectRef networkPolicy(ObjectKind kind) {
     return new ObjectRef(kind, cluster.name() + "-netpol");
+  }
+
+  /** Returns the network policy of the given kind that selects the preflight pods. */
+  public ObjectRef preflightNetworkPolicy(ObjectKind kind) {
+    return new ObjectRef(kind, cluster.name() + "-netpol-preflight");
+  }
+
+  /** Returns the policy of the database pods and the policy of the preflight pods. */
+  public List<ObjectRef> networkPolicies(ObjectKind kind) {
+    return List.of(networkPolicy(kind), preflightNetworkPolicy(kind));
   }
 
   public ObjectRef configMap(int rack) {

@@ -1,5 +1,6 @@
 package io.acko.domain.admission.rules;
 
+import io.acko.domain.aerospike.config.AddressKind;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.aerospike.parameter.ConfNumberParser;
 import io.acko.domain.aerospike.validation.ConfigValue;
@@ -113,9 +114,7 @@ final class ServerProcessRules {
     PodSettings pod = rack.input().cluster().pod();
     return pod.serverSecurityContext().isTrue("privileged")
         && rack.entry(List.of("network", "service"), "address")
-            .filter(one -> AddressKind.of(one.text(), pod.hostNetwork()) == AddressKind.PER_POD)
-            // PER_POD also includes placeholders such as MY_POD_IP, which are not interfaces.
-            .filter(one -> !one.text().contains("MY_"))
+            .filter(one -> AddressKind.isInterface(one.text(), pod.hostNetwork()))
             .isPresent();
   }
 }

@@ -9,9 +9,11 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Manages the NetworkPolicy or CiliumNetworkPolicy that the spec requests.
+ * Manages the NetworkPolicy or CiliumNetworkPolicy that the spec requests, and a second policy of
+ * the same kind for the preflight pods.
  *
  * <p>Community Edition has no authentication: any server that reaches the heartbeat port joins the
  * cluster and receives data. Any client can delete all data. When the user switches between the two
@@ -46,7 +48,11 @@ public final class NetworkIsolationPolicy implements ReconcilePolicy {
       return List.of(); // The CRD is missing. A policy of the other kind is better than none.
     }
     List<WriteStep> steps =
-        context.apply(NetworkPolicyManifest.of(context.observed(), desiredKind.get()));
+        Stream.of(
+                NetworkPolicyManifest.of(context.observed(), desiredKind.get()),
+                NetworkPolicyManifest.ofPreflight(context.observed(), desiredKind.get()))
+            .flatMap(policy -> context.apply(policy).stream())
+            .toList();
     return steps.isEmpty()
         ? delete(
             context,
@@ -58,7 +64,7 @@ public final class NetworkIsolationPolicy implements ReconcilePolicy {
   private static List<WriteStep> delete(
       ReconcileContext context, List<ObjectKind> kinds, String why) {
     return kinds.stream()
-        .map(context.names()::networkPolicy)
+        .flatMap(kind -> context.names().networkPolicies(kind).stream())
         .flatMap(ref -> context.delete(ref, why).stream())
         .toList();
   }

@@ -15,8 +15,11 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PreflightPodPolicyTest {
@@ -108,6 +111,70 @@ class PreflightPodPolicyTest {
         .contains("\"restartPolicy\":\"Never\"", "activeDeadlineSeconds")
         .doesNotContain("hostNetwork", "priorityClass", "readinessGates", "preStop", "AntiAffinity")
         .doesNotContain(ObjectNames.ADVERTISED_VOLUME, "\"configMap\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # configured     | host network | bound                   | only resolved
+          []               | false        | 127.0.0.1               | ''
+          any              | false        | 127.0.0.1               | ''
+          0.0.0.0          | false        | 127.0.0.1               | ''
+          [eth0, storage]  | false        | 127.0.0.1               | eth0 storage
+          [any, 192.0.2.1] | false        | 127.0.0.1 192.0.2.1     | ''
+          db.example.com   | false        | 127.0.0.1 db.example.com | ''
+          MY_NODE_IP       | false        | 127.0.0.1 MY_NODE_IP    | ''
+          []               | true         | 127.0.0.1               | ''
+          bond0            | true         | 127.0.0.1               | ''
+          """)
+  void serverListensOnLoopbackAndStillTestsTheAddresses(
+      String configured, boolean hostNetwork, String bound, String resolved) {
+    for (String listener : List.of("service", "admin", "heartbeat", "fabric")) {
+      String conf =
+          conf(
+              pod(
+                  "{podSpec: {hostNetwork: %s}, aerospikeConfig: {network: {%s: {port: 4000, address: %s}}}}"
+                      .formatted(hostNetwork, listener, configured)));
+
+      assertThat(networkValues(conf, listener, "address")).as(listener).isEqualTo(bound);
+      assertThat(networkValues(conf, "service", "alternate-access-address")).isEqualTo(resolved);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {name: OTHER, value: x}                                                   | 127.0.0.1
+          {name: AGENT_BIND_HOST, value: 0.0.0.0}                                   | 127.0.0.1
+          {name: AGENT_BIND_HOST, valueFrom: {fieldRef: {fieldPath: status.podIP}}} | 127.0.0.1
+          {name: AGENT_BIND_HOST, valueFrom: {secretKeyRef: {name: a, key: b}}}     | 127.0.0.1
+          {name: AGENT_BIND_HOST, value: 192.0.2.1}                                 | 192.0.2.1
+          """)
+  void exporterListensOnLoopbackUnlessItsAddressIsForeign(String variable, String bound) {
+    JsonObject pod = pod("{monitoring: {enabled: true, env: [" + variable + "]}}");
+
+    assertThat(variables(pod, "AGENT_BIND_HOST")).containsExactly(bound);
+  }
+
+  @Test
+  void containersTakeLoopbackForThePodAddress() {
+    JsonObject pod =
+        pod(
+            "{podSpec: {sidecars: [{name: x, image: y, env: [{name: SEED, valueFrom: {fieldRef: {fieldPath: status.podIP}}}]}]}}");
+
+    for (String name : List.of("POD_IP", "POD_IPS", "SEED")) {
+      assertThat(variables(pod, name)).as(name).containsOnly("127.0.0.1");
+    }
+  }
+
+  @Test
+  void serverOnLoopbackDoesNotPinItself() {
+    assertThat(conf(pod("{aerospikeConfig: {service: {auto-pin: cpu}}}")))
+        .doesNotContain("auto-pin");
   }
 
   @Test
@@ -278,5 +345,23 @@ class PreflightPodPolicyTest {
   private static String conf(JsonObject pod) {
     return pod.text("metadata", "annotations", ObjectNames.PREFLIGHT_FILE + "aerospike.conf")
         .orElseThrow();
+  }
+
+  private static String networkValues(String conf, String section, String setting) {
+    return conf.lines()
+        .dropWhile(line -> !line.equals("\t" + section + " {"))
+        .takeWhile(line -> !line.equals("\t}"))
+        .map(line -> line.strip().split(" "))
+        .filter(words -> words[0].equals(setting))
+        .map(words -> words[1])
+        .collect(Collectors.joining(" "));
+  }
+
+  private static Stream<String> variables(JsonObject pod, String name) {
+    return Stream.of("initContainers", "containers")
+        .flatMap(pod.map("spec")::objects)
+        .flatMap(container -> container.objects("env"))
+        .filter(variable -> variable.has("name", name))
+        .map(variable -> variable.text("value").orElse(""));
   }
 }

@@ -18,12 +18,14 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.Reason;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Covers F124 and B125. */
@@ -73,6 +75,23 @@ class NetworkIsolationPolicyTest {
                 JsonObject.of("podSelector", spec.map("podSelector")),
                 Doc.of(
                     "{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: operators}}}")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        KUBERNETES + "| podSelector | {policyTypes: [Ingress]}",
+        CILIUM + "| endpointSelector | {ingress: [{}]}"
+      })
+  void admitsNoConnectionToThePreflightPods(String desired, String selector, String rules) {
+    ObservedCluster view = view(desired);
+    JsonObject spec = ((WriteStep.Apply) steps(view).getLast()).manifest().body().map("spec");
+
+    Map<String, String> selected = spec.map(selector).map("matchLabels").texts();
+    assertThat(view.names().preflightLabels()).containsAllEntriesOf(selected);
+    assertThat(selected).containsOnlyKeys("acko.io/preflight-of");
+    assertThat(spec.without(selector)).isEqualTo(Doc.of(rules));
   }
 
   @Test
@@ -126,10 +145,9 @@ class NetworkIsolationPolicyTest {
     assertThat(steps(made)).isEmpty();
 
     assertThat(steps(wanting(made, "{}")))
-        .singleElement()
-        .isInstanceOfSatisfying(
-            WriteStep.Delete.class,
-            step -> assertThat(step.target().name()).isEqualTo("demo-netpol"));
+        .hasOnlyElementsOfType(WriteStep.Delete.class)
+        .extracting(step -> step.target().name())
+        .containsExactly("demo-netpol", "demo-netpol-preflight");
   }
 
   /** ACKO leaves the old policy behind. */
@@ -137,16 +155,14 @@ class NetworkIsolationPolicyTest {
   void deletesOtherKindAfterDesiredOneExists() {
     ObservedCluster switched = wanting(made(view(KUBERNETES)), CILIUM);
     assertThat(steps(switched))
-        .singleElement()
-        .isInstanceOfSatisfying(
-            WriteStep.Apply.class,
-            step -> assertThat(step.target().kind()).isEqualTo(ObjectKind.CILIUM_NETWORK_POLICY));
+        .hasSize(2)
+        .hasOnlyElementsOfType(WriteStep.Apply.class)
+        .allMatch(step -> step.target().kind() == ObjectKind.CILIUM_NETWORK_POLICY);
 
     assertThat(steps(made(switched)))
-        .singleElement()
-        .isInstanceOfSatisfying(
-            WriteStep.Delete.class,
-            step -> assertThat(step.target().kind()).isEqualTo(ObjectKind.NETWORK_POLICY));
+        .hasSize(2)
+        .hasOnlyElementsOfType(WriteStep.Delete.class)
+        .allMatch(step -> step.target().kind() == ObjectKind.NETWORK_POLICY);
   }
 
   @Test

@@ -196,7 +196,8 @@ final class ExpectedState {
         .ifPresent(_ -> expected.add(names.seedService().toString()));
     spec.networking()
         .policyKind()
-        .ifPresent(kind -> expected.add(names.networkPolicy(kind).toString()));
+        .ifPresent(
+            kind -> names.networkPolicies(kind).forEach(ref -> expected.add(ref.toString())));
     Set<String> there =
         NETWORK.stream()
             .flatMap(kind -> store.list(kind.kind()).stream())

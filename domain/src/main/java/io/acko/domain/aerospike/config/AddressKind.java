@@ -1,4 +1,4 @@
-package io.acko.domain.admission.rules;
+package io.acko.domain.aerospike.config;
 
 import java.util.regex.Pattern;
 
@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * validation must know whether an address is the same for every pod or resolves to a different
  * address in each pod.
  */
-enum AddressKind {
+public enum AddressKind {
   /** All addresses of the pod. */
   ANY,
   /** An address that only the pod itself can reach. */
@@ -29,7 +29,8 @@ enum AddressKind {
   /** Any name without a domain, optionally with a VLAN number. */
   private static final Pattern HOST_INTERFACE = Pattern.compile("[^.]+(\\.\\d+)?");
 
-  static AddressKind of(String address, boolean hostNetwork) {
+  /** Classifies an address. On the host network, any name without a domain is an interface. */
+  public static AddressKind of(String address, boolean hostNetwork) {
     if (address.equals("any") || address.equals("0.0.0.0")) {
       return ANY;
     }
@@ -43,5 +44,11 @@ enum AddressKind {
             || (hostNetwork ? HOST_INTERFACE : POD_INTERFACE).matcher(address).matches()
         ? PER_POD
         : FIXED_NAME;
+  }
+
+  /** Returns whether the address is the name of a network interface other than the loopback. */
+  public static boolean isInterface(String address, boolean hostNetwork) {
+    // PER_POD also includes placeholders such as MY_POD_IP, which are not interfaces.
+    return of(address, hostNetwork) == PER_POD && !address.contains("MY_");
   }
 }
