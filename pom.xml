@@ -46,9 +46,10 @@
     <property.seed>1</property.seed>
     <full.skip>true</full.skip>
     <nightly.skip>true</nightly.skip>
-    <!-- No test of the default tier needs the SBOMs or the CLI archive. -->
+    <!-- No test of the default tier needs the SBOMs, the list of licenses or the CLI archive. -->
     <packages.skip>${full.skip}</packages.skip>
     <cyclonedx.skip>${packages.skip}</cyclonedx.skip>
+    <license.skipAddThirdParty>${packages.skip}</license.skipAddThirdParty>
     <assembly.skipAssembly>${packages.skip}</assembly.skipAssembly>
     <!-- The workflow passes the real repository. .ci/release refuses to publish this placeholder. -->
     <repository.url>https://github.com/OWNER/REPO</repository.url>
@@ -395,6 +396,12 @@
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
           <version>2.9.3</version>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>license-maven-plugin</artifactId>
+          <!-- Later versions need Maven 3.9. -->
+          <version>2.7.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-assembly-plugin</artifactId>
@@ -759,7 +766,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Adds the SBOMs and the CLI archive. A build without tests is run to get them. -->
+      <!-- Adds the SBOMs, the list of licenses and the CLI archive. A build without tests is run to get them. -->
       <id>packages</id>
       <activation>
         <property>
@@ -779,6 +786,7 @@
         <skipTests>true</skipTests>
         <enforcer.skip>true</enforcer.skip>
         <cyclonedx.skip>true</cyclonedx.skip>
+        <license.skipAddThirdParty>true</license.skipAddThirdParty>
         <assembly.skipAssembly>true</assembly.skipAssembly>
       </properties>
       <build>

@@ -153,6 +153,25 @@
       <version>${jazzer.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- The Aerospike client needs these three libraries in the tests that read and write records. They are not shipped. -->
+    <dependency>
+      <groupId>org.gnu</groupId>
+      <artifactId>gnu-crypto</artifactId>
+      <version>2.0.1</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.luaj</groupId>
+      <artifactId>luaj-jse</artifactId>
+      <version>3.0.1</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.mindrot</groupId>
+      <artifactId>jbcrypt</artifactId>
+      <version>0.4</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -242,6 +261,43 @@
             <configuration>
               <includeProvidedScope>false</includeProvidedScope>
               <outputDirectory>${project.build.directory}/image-sbom</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Lists the licenses of the shipped libraries, and fails if a library has no allowed license. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>third-party-licenses</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>add-third-party</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/licenses</outputDirectory>
+              <!-- The plugin would otherwise keep its old list, and check nothing, if only another module's POM has changed. -->
+              <force>true</force>
+              <excludedScopes>test</excludedScopes>
+              <!-- Our own modules, and annotations that are not shipped. -->
+              <excludedGroups>io\.acko|org\.jspecify</excludedGroups>
+              <failOnMissing>true</failOnMissing>
+              <failOnBlacklist>true</failOnBlacklist>
+              <!-- A library with several licenses needs one of these. For example, Logback offers EPL-2.0 or LGPL-2.1. -->
+              <includedLicenses>
+                <includedLicense>Apache-2.0</includedLicense>
+                <includedLicense>Bouncy Castle Licence</includedLicense>
+                <includedLicense>EPL-2.0</includedLicense>
+                <includedLicense>MIT</includedLicense>
+                <includedLicense>Public Domain</includedLicense>
+                <includedLicense>The (New) BSD License</includedLicense>
+              </includedLicenses>
+              <!-- Other spellings of the first name. -->
+              <licenseMerges>
+                <licenseMerge>Apache-2.0|Apache 2.0|Apache License 2.0|Apache License, Version 2.0|The Apache License, Version 2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
+              </licenseMerges>
             </configuration>
           </execution>
         </executions>
@@ -402,6 +458,11 @@
                 <from>${project.build.directory}/image-sbom</from>
                 <into>/opt/acko</into>
                 <includes>acko-sbom.json</includes>
+              </path>
+              <path>
+                <from>${project.build.directory}/licenses</from>
+                <into>/opt/acko</into>
+                <includes>THIRD-PARTY.txt</includes>
               </path>
               <path>
                 <from>${project.basedir}/..</from>

@@ -24,6 +24,21 @@
     <dependency>
       <groupId>com.aerospike</groupId>
       <artifactId>aerospike-client</artifactId>
+      <!-- The client needs these libraries only for record digests, Lua and passwords. The operator sends only info commands. -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.gnu</groupId>
+          <artifactId>gnu-crypto</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.luaj</groupId>
+          <artifactId>luaj-jse</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.mindrot</groupId>
+          <artifactId>jbcrypt</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.google.inject</groupId>

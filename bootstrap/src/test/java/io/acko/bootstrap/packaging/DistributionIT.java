@@ -140,7 +140,9 @@ class DistributionIT {
         .allMatch(
             name ->
                 name.matches(
-                    "acko-[^/]+/((bin|lib|samples)/[^/]*|runtime/.*|LICENSE|acko-sbom.json)?"))
+                    "acko-[^/]+/((bin|lib|samples)/[^/]*|runtime/.*|LICENSE|THIRD-PARTY.txt|acko-sbom.json)?"))
+        .anyMatch(name -> name.endsWith("/THIRD-PARTY.txt"))
+        .noneMatch(name -> name.matches(".*(gnu-crypto|luaj|jbcrypt).*"))
         .noneMatch(name -> name.matches(".*(junit|assertj|testcontainers|awaitility).*"));
     for (TarArchiveEntry entry : entries) {
       String name = entry.getName();

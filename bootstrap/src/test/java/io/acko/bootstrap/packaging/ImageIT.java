@@ -68,7 +68,8 @@ class ImageIT {
         assertThat(entry.getName())
             .matches(
                 "opt/|opt/acko/((libs|classpath)/([^/]+\\.jar)?"
-                    + "|jvm.options|acko-sbom.json|LICENSE|jib-(classpath|main-class)-file)?")
+                    + "|jvm.options|acko-sbom.json|LICENSE|THIRD-PARTY.txt|jib-(classpath|main-class)-file)?")
+            .doesNotContain("gnu-crypto", "luaj", "jbcrypt")
             .doesNotMatch(
                 ".*(simulation|testkit|-tests|junit|assertj|testcontainers|awaitility).*");
         assertThat(entry.getLongUserId() + entry.getLongGroupId()).as(entry.getName()).isZero();
@@ -80,6 +81,15 @@ class ImageIT {
         }
       }
     }
+  }
+
+  @Test
+  void containsTheListOfLicenses() throws IOException {
+    List<Path> layers = image.layers();
+    assertThat(layers.subList(1, layers.size()))
+        .flatExtracting(ImageArchive::entries)
+        .extracting(TarArchiveEntry::getName)
+        .contains("opt/acko/THIRD-PARTY.txt");
   }
 
   @Test

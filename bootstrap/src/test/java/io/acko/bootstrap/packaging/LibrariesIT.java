@@ -100,6 +100,21 @@ class LibrariesIT {
   }
 
   @Test
+  void usersDoNotInheritTheUnusedLibrariesOfTheAerospikeClient() {
+    assertThat(inheriting("org\\.(gnu|luaj|mindrot)")).isEmpty();
+    assertThat(inheriting("com\\.aerospike"))
+        .isNotEmpty()
+        .allSatisfy(
+            library ->
+                assertThat(
+                        select(
+                            pom(library),
+                            "//dependency[groupId = 'com.aerospike']//exclusion/artifactId"))
+                    .as(library)
+                    .contains("gnu-crypto", "luaj-jse", "jbcrypt"));
+  }
+
+  @Test
   void releaseUploadsSignedFilesAndReportsARejection() throws IOException, InterruptedException {
     RequiredPrograms.need("the test of the upload IS SKIPPED", "gpg");
     succeed(

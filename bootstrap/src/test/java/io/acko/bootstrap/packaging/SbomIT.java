@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -68,6 +69,22 @@ class SbomIT {
                   .as(component.path("purl").asString())
                   .isPositive();
             });
+  }
+
+  @Test
+  void listOfLicensesHasExactlyTheShippedLibraries() throws IOException {
+    String licenses = Files.readString(Path.of("target", "licenses", "THIRD-PARTY.txt"));
+    try (Stream<Path> jars = Files.list(Path.of("target", "lib"))) {
+      assertThat(
+              Pattern.compile("\\([\\w.-]+:(\\S+):(\\S+) - ")
+                  .matcher(licenses)
+                  .results()
+                  .map(library -> library.group(1) + "-" + library.group(2) + ".jar"))
+          .containsExactlyInAnyOrderElementsOf(
+              jars.map(jar -> jar.getFileName().toString())
+                  .filter(name -> name.endsWith(".jar") && !name.startsWith("acko-"))
+                  .toList());
+    }
   }
 
   @Test
