@@ -12,7 +12,9 @@ spec:
     onPlannedRestart: Refill
     deletionProtection: true
   networkPolicyConfig:
-    enabled: true # only pods in this namespace can connect; see allowedClients
+    enabled: true
+    allowedClients:
+      - podSelector: {} # every pod in this Kubernetes namespace; narrow it to your applications
   podSpec:
     multiPodPerHost: false
     metadata:
@@ -27,11 +29,13 @@ spec:
     volumes:
       - name: data
         source:
-          persistentVolume: {size: 45Gi}
+          persistentVolume: {size: 45Gi} # add a storageClass if the default one does not meet the guide's checklist
         aerospike: {path: /opt/aerospike/data}
   aerospikeConfig:
     service:
       cgroup-mem-tracking: true
+    mod-lua:
+      allow-unsafe-lua: false
     namespaces:
       - name: app
         replication-factor: 2

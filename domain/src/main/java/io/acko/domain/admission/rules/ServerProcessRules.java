@@ -58,8 +58,8 @@ final class ServerProcessRules {
           ValidationRule.warning(
               "open-files-above-limit",
               SERVICE + "proto-fd-max",
-              "{} exceeds the container's limit of open files, so the server fails to start",
-              "use at most " + MAX_OPEN_FILES,
+              "{} exceeds the highest limit of open files that the container can get, so the server fails to start",
+              "stay within the container's limit, which ulimit -Hn shows in the pod, and never exceed " + MAX_OPEN_FILES,
               service(
                   (_, files) ->
                       ConfNumberParser.size(files.text()).stream()

@@ -107,18 +107,7 @@ final class StorageRules {
                               .filter(
                                   storage -> storage.at("deleteLocalStorageOnRestart").isTrue()),
                       "localStorageClasses")),
-          ValidationRule.warning(
-              "local-classes-unused",
-              "spec.storage.localStorageClasses",
-              "'{}' has no effect unless deleteLocalStorageOnRestart is set",
-              "set deleteLocalStorageOnRestart, or remove this field",
-              input ->
-                  input
-                      .storages()
-                      .filter(storage -> !storage.at("deleteLocalStorageOnRestart").isPresent())
-                      .map(storage -> storage.at("localStorageClasses"))
-                      .filter(classes -> !classes.value().asList().isEmpty())
-                      .map(SpecField::invalid)),
+          
           ValidationRule.warning(
               "local-classes-of-rack",
               "spec.rackConfig.racks[*].storage.deleteLocalStorageOnRestart",
