@@ -40,7 +40,7 @@ public final class FakeInfoResponses {
     set("statistics/cluster_is_member", "true");
     set("statistics/heartbeat_connections", String.valueOf(size - 1));
     set("statistics/cluster_duplicate_nodes", "null");
-    set("statistics/cluster_clock_skew_stop_writes_sec", "20");
+    set("statistics/cluster_clock_skew_outliers", "null");
     set("statistics/cluster_clock_skew_ms", "3");
     set("statistics/system_free_mem_pct", "89");
     set("statistics/system_free_mem_kbytes", "89000000");

@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import java.util.List;
 import io.acko.domain.failure.Reading;
 import java.time.Duration;
 
@@ -8,11 +9,11 @@ import java.time.Duration;
  *
  * @param freeMemoryPercent {@code system_free_mem_pct}
  * @param clockSkew {@code cluster_clock_skew_ms}
- * @param clockSkewLimit {@code cluster_clock_skew_stop_writes_sec}; zero if there is no limit
+ * @param clockOutliers {@code cluster_clock_skew_outliers}: the IDs of the nodes whose clocks are far from the median. In a cluster of two nodes, the server names neither
  */
 public record AerospikeProcessInfo(
     Reading<Duration> uptime,
     Reading<Integer> freeMemoryPercent,
     Reading<Long> freeMemoryBytes,
     Reading<Duration> clockSkew,
-    Reading<Duration> clockSkewLimit) {}
+    Reading<List<String>> clockOutliers) {}

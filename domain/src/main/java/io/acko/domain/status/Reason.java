@@ -674,11 +674,6 @@ public enum Reason implements ApiEnum {
       Category.WAITING,
       "a namespace rejects writes or has no free block, so only a change that adds room restarts pods",
       "add room as the message says"),
-  CLOCK_SKEW_TOO_LARGE(
-      "ClockSkewTooLarge",
-      Category.WAITING,
-      "the clocks of the Aerospike nodes differ too much",
-      "synchronize the clocks of the Kubernetes nodes"),
   UPDATED_POD_NOT_READY(
       "UpdatedPodNotReady",
       Category.WAITING,

@@ -54,8 +54,6 @@ record Degradation(String name, Consumer<TestCluster> change) {
 
   private static final Map<String, String> NEGATIVE_BUT_FOR_REPAIR =
       Map.of(
-          "statistics/cluster_clock_skew_stop_writes_sec", "1",
-          "statistics/cluster_clock_skew_ms", "30000",
           "namespace/test/clock_skew_stop_writes", "true",
           "namespace/test/stop_writes", "true");
 
@@ -72,12 +70,9 @@ record Degradation(String name, Consumer<TestCluster> change) {
     List<Degradation> all = new ArrayList<>();
     for (String pod : cluster.podNames()) {
       all.addAll(ofServer(pod, NEGATIVE));
-      // A low limit alone is harmless without clock skew.
       NEGATIVE_BUT_FOR_REPAIR.forEach(
           (fact, value) -> {
-            if (!fact.endsWith("_sec")) {
-              all.add(negative(pod, fact, value));
-            }
+            all.add(negative(pod, fact, value));
             all.add(unknown(pod, fact));
           });
       all.addAll(ofPod(pod));

@@ -125,14 +125,12 @@ class EvictionChecksTest {
     assertThat(checks(cluster.withSpec(cache)).evictableMembers(1)).isOne();
   }
 
-  @Test
-  void clockSkewRefusesADrain() {
-    TestCluster cluster = TestCluster.stable(3);
-    cluster.pod(POD).responses().set("statistics/cluster_clock_skew_ms", "25000");
+@Test
+void machineWithAWrongClockCanBeDrained() {
+TestCluster cluster = TestCluster.stable(3).reporting("statistics/cluster_clock_skew_ms", "60000").reporting("namespace/test/clock_skew_stop_writes", "true");
 
-    assertThat(checks(cluster).evictableMembers(1)).isZero();
-    assertThat(checks(cluster).refusal().orElseThrow()).contains("clock skew");
-  }
+assertThat(checks(cluster).evictableMembers(1)).isOne();
+}
 
   @Test
   void singleNodeStaysEvictable() {

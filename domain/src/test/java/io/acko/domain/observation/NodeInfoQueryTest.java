@@ -48,7 +48,7 @@ class NodeInfoQueryTest {
     assertThat(node.migrations().partitionGeneration().is(7L)).isTrue();
     assertThat(node.host().uptime().is(Duration.ofSeconds(60))).isTrue();
     assertThat(node.host().clockSkew().is(Duration.ofMillis(3))).isTrue();
-    assertThat(node.host().clockSkewLimit().is(Duration.ZERO)).isTrue();
+    assertThat(node.host().clockOutliers().is(List.of())).isTrue();
     assertThat(node.host().freeMemoryPercent().is(89)).isTrue();
     assertThat(namespace().replicationFactor().is(2)).isTrue();
     assertThat(namespace().objects().is(40L)).isTrue();
@@ -77,7 +77,7 @@ class NodeInfoQueryTest {
     "statistics, uptime, host.uptime",
     "statistics, system_free_mem_pct, host.freeMemoryPercent",
     "statistics, cluster_clock_skew_ms, host.clockSkew",
-    "statistics, cluster_clock_skew_stop_writes_sec, host.clockSkewLimit",
+    "statistics, cluster_clock_skew_outliers, host.clockOutliers",
     "namespace/test, ns_cluster_size, test.clusterSize",
     "namespace/test, effective_replication_factor, test.replicationFactor",
     "namespace/test, ;replication-factor, test.configuredReplicationFactor",

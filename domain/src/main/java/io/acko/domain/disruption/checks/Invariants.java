@@ -18,7 +18,6 @@ import static io.acko.domain.disruption.checks.SafetyCheck.MIN_TWO_NODES;
 import static io.acko.domain.disruption.checks.SafetyCheck.NAMESPACES_AGREE;
 import static io.acko.domain.disruption.checks.SafetyCheck.NODES_REACHABLE;
 import static io.acko.domain.disruption.checks.SafetyCheck.NODE_IDS_UNIQUE;
-import static io.acko.domain.disruption.checks.SafetyCheck.NO_CLOCK_SKEW;
 import static io.acko.domain.disruption.checks.SafetyCheck.NO_EPHEMERAL_DATA;
 import static io.acko.domain.disruption.checks.SafetyCheck.NO_MIGRATIONS;
 import static io.acko.domain.disruption.checks.SafetyCheck.NO_OTHER_DISRUPTION;
@@ -74,7 +73,7 @@ import java.util.Set;
  *       STABLE, NO_OTHER_DISRUPTION
  *   <li>{@link #currentCopySurvives}: REPLICA_AVAILABLE, REPLICAS_COMPLETE, REPLICAS_COUNTED,
  *       NO_RECORDS_EVICTED
- *   <li>{@link #noStaleCopyWins}: NO_CLOCK_SKEW
+ *   <li>{@link #noStaleCopyWins}: none
  *   <li>{@link #oneCluster}: NODE_IDS_UNIQUE, SIZE, INTEGRITY, MEMBERSHIP, SAME_CLUSTER_KEY,
  *       NAMESPACES_AGREE, REPLICATION_FACTOR_UNCHANGED
  *   <li>{@link #serviceRemains}: NO_STOP_WRITES, UPDATED_PODS_READY, MINIMUM_LOWERED,
@@ -192,9 +191,6 @@ final class Invariants {
 
   /** Old data does not override newer data, and a volume has one writer. */
   private void noStaleCopyWins() {
-    if (effect.takesCopyAway()) {
-      require(NO_CLOCK_SKEW);
-    }
     if (effect.stops() == Stops.LOST_POD) {
       require(LOST_SERVER_GONE, VOLUMES_EXCLUSIVE);
     }

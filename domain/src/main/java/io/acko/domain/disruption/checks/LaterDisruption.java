@@ -25,7 +25,6 @@ public final class LaterDisruption {
       Set.of(
           SafetyCheck.UNREADY_POD_IGNORABLE,
           SafetyCheck.NO_STOP_WRITES,
-          SafetyCheck.NO_CLOCK_SKEW,
           SafetyCheck.REPLICA_AVAILABLE,
           SafetyCheck.REPLICAS_COMPLETE,
           SafetyCheck.NO_RECORDS_EVICTED,

@@ -239,18 +239,9 @@ final class MembershipChecks {
     return failures;
   }
 
-  static List<String> clocks(SafetyContext context) {
-    return each(
-        context, node -> agrees(node.host()), Boolean.TRUE::equals, "exceeds the clock skew limit");
-  }
 
-  private static Reading<Boolean> agrees(AerospikeProcessInfo host) {
-    return host.clockSkewLimit()
-        .flatMap(
-            limit ->
-                host.clockSkew()
-                    .map(skew -> limit.equals(Duration.ZERO) || skew.compareTo(limit) < 0));
-  }
+
+
 
   /** Reports members whose value is bad or unknown. Unreachable members have their own check. */
   private static <T> List<String> each(

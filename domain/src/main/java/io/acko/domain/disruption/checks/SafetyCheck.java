@@ -107,8 +107,6 @@ public enum SafetyCheck {
       Reason.REPLICATION_FACTOR_CHANGES, NamespaceHealthChecks::checkReplicationFactorUnchanged),
   /** No namespace is in stop-writes, or the disruption adds room. */
   NO_STOP_WRITES(Reason.STOP_WRITES, context -> CapacityChecks.checkNoStopWrites(context)),
-  /** Clock skew is below the stop-writes limit. */
-  NO_CLOCK_SKEW(Reason.CLOCK_SKEW_TOO_LARGE, MembershipChecks::clocks),
   /**
    * A replica of every record remains or returns from a PVC, or the user accepts data loss in that
    * namespace.

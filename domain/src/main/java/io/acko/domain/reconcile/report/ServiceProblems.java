@@ -78,8 +78,11 @@ final class ServiceProblems {
         first.namespace().equals(ObservedService.NODE)
             ? ""
             : "Namespace " + first.namespace() + " ";
-    String pods =
-        faults.stream().map(ServiceFault::pod).distinct().collect(Collectors.joining(", "));
+    if (first.reason() == Reason.CLOCK_SKEW) {
+// One wrong clock stops writes on every pod, so a list of these pods would hide the cause.
+return new Problem(first.reason(), first.namespace(), subject + effect(first) + ": " + first.figure()).withAction(first.remedy());
+}
+String pods = faults.stream().map(ServiceFault::pod).distinct().collect(Collectors.joining(", "));
     String source =
         faults.stream().allMatch(one -> one.figure().equals(first.figure()))
             ? ""

@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.aerospike.info;
 
+import io.acko.adapters.simulation.aerospike.data.NodeId;
+import java.util.List;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.server.ClusterView;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
@@ -25,6 +27,7 @@ final class StatisticsCommands {
               "cluster_is_member",
               "cluster_duplicate_nodes",
               "cluster_clock_skew_ms",
+"cluster_clock_skew_outliers",
               "heartbeat_connections",
               "uptime",
               "objects",
@@ -74,8 +77,10 @@ final class StatisticsCommands {
     live.put("paxos_principal", clusterView.principal());
     live.put("cluster_integrity", Boolean.toString(clusterView.hasIntegrity()));
     live.put("cluster_is_member", Boolean.toString(clusterView.isMember()));
-    live.put("cluster_duplicate_nodes", duplicates(clusterView));
-    live.put("cluster_clock_skew_ms", Long.toString(Math.abs(server.clock(now()) - now())));
+    live.put("cluster_duplicate_nodes", ids(clusterView.duplicates()));
+    long skew = server.clusterSkew().toMillis();
+live.put("cluster_clock_skew_ms", Long.toString(skew));
+live.put("cluster_clock_skew_outliers", ids(skew == 0 ? List.of() : server.clockOutliers()));
     live.put(
         "heartbeat_connections",
         Integer.toString(Math.max(0, server.connectedServers().size() - 1)));
@@ -91,11 +96,9 @@ final class StatisticsCommands {
     return STATISTICS.with(live);
   }
 
-  private static String duplicates(ClusterView clusterView) {
-    return clusterView.duplicates().isEmpty()
-        ? "null"
-        : clusterView.duplicates().stream().map(Object::toString).collect(Collectors.joining(","));
-  }
+private static String ids(List<NodeId> nodes) {
+return nodes.isEmpty() ? "null" : nodes.stream().map(Object::toString).collect(Collectors.joining(","));
+}
 
   private int objects() {
     return server.namespaces().stream()
