@@ -77,8 +77,8 @@ public final class ExpectedConfig {
     List<String> differences = new ArrayList<>();
     // While migrations are sped up or held, their settings differ from the file on purpose.
     // The agent sets the limit of incoming migrations first and restores it last.
-    List<String> temporary =
-        MigrationRequest.in(running).isPresent()
+    // Without the service section, it is unknown whether the agent is at work.
+List<String> temporary = !running.sections().containsKey(RunningConfig.SERVICE) || MigrationRequest.in(running).isPresent()
                 || running.has(RunningConfig.SERVICE, MigrationRequest.INCOMING, "0")
             ? MigrationRequest.PARAMETERS
             : List.of();

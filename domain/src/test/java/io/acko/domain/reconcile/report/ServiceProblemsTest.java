@@ -218,7 +218,7 @@ class ServiceProblemsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 0", "0, 1", "163, 3", "161, 8"})
+  @CsvSource({"0, 0", "0, 1", "163, 3", "161, 8", "173, 0", "173, 8"})
   void temporaryMigrationSettingsAreNoDriftAndHideNone(int request, int threads) {
     report(
         "service/migrate-max-num-incoming=%d service/migrate-threads=%d config/test/migrate-sleep=0"
@@ -238,5 +238,12 @@ reportOnAll("clock_skew_stop_writes=true statistics/cluster_clock_skew_ms=60000 
 
 assertThat(problem(Reason.CLOCK_SKEW).message()).contains(message).doesNotContain("demo-0-0", "demo-0-2");
 assertThat(problem(Reason.CLOCK_SKEW).action()).endsWith(action);
+}
+
+@ParameterizedTest
+@CsvSource({"0, keep migrate-threads 0 out of the spec", "2, put the running value into the spec"})
+void pauseOfMigrationsIsNeverAdvisedForTheSpec(int threads, String action) {
+report("service/migrate-max-num-incoming=4 service/migrate-threads=" + threads);
+assertThat(problem(Reason.CONFIG_DRIFT).action()).contains(action);
 }
 }
