@@ -1,5 +1,7 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.disruption.facts.RecordHolders;
+import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedRefill;
@@ -83,7 +85,7 @@ final class RefillEvents {
         .filter(restart -> !before.restarts().contains(restart))
         .filter(restart -> observed.pod(restart.pod()).flatMap(ObservedPod::refill).isPresent())
         .filter(restart -> wasDue(restart, observed.spec(), before.operatorState()))
-        .filter(restart -> !hasRefill(restart.pod(), before, after))
+        .filter(restart -> !hasRefill(restart.pod(), before, after)).filter(restart -> !startsEmpty(restart, observed))
         .map(
             restart ->
                 kept(
@@ -106,10 +108,7 @@ final class RefillEvents {
     Optional<Disruption> refilling =
         spec.lifecycle().refillsOnRestart() ? state.journal().current() : Optional.empty();
     Stream<Map<String, Uid>> replaced =
-        refilling.stream()
-            // A pod whose volume was lost returns empty anyway.
-            .filter(one -> !one.type().equals(new DisruptionType.Repair(RestartReason.NODE_GONE)))
-            .map(Disruption::pods);
+        refilling.stream().map(Disruption::pods);
     return Stream.concat(requested, replaced)
         .flatMap(pods -> Stream.ofNullable(pods.get(restart.pod())))
         .anyMatch(uid -> !uid.equals(restart.uid()));
@@ -128,7 +127,13 @@ final class RefillEvents {
     return refilled.equals(member) || (refilled.isPresent() && refilled.equals(requested));
   }
 
-  private static ClusterEvent kept(String pod, Uid uid, String why) {
+  /** A pod that has lost its storage needs no refill, whatever the reason of its restart was. */
+private static boolean startsEmpty(PodRestart restart, ObservedCluster observed) {
+SafetyContext context = SafetyContext.of(observed, observed.storedState(), restart.at());
+return context.lastStable().filter(stable -> new RecordHolders(context, stable).startsEmpty(restart.pod())).isPresent();
+}
+
+private static ClusterEvent kept(String pod, Uid uid, String why) {
     return ClusterEvent.warning(
         ABANDONED,
         pod

@@ -1,5 +1,9 @@
 package io.acko.domain.policy.startup;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.acko.domain.PvcFixtures;
+import io.acko.domain.observation.ObservedObject;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.TestCluster;
@@ -271,8 +275,25 @@ class RefillPolicyTest {
     assertThat(abandoned()).isEmpty();
   }
 
-  @Test
-  void warnsOfAPodThatIsEvictedBeforeItsRequestedRefill() {
+  @ParameterizedTest
+@CsvSource({"kept, 1", "terminating, 0", "deleted, 0"})
+void warnsOfASkippedRefillOnlyIfThePvcIsKept(String state, int warnings) {
+cluster.withPvcs().reconcile();
+cluster.pod(POD).down("Error");
+restart();
+ObservedObject pvc = cluster.observed().object(ObjectNames.pvc("data", POD)).orElseThrow();
+switch (state) {
+case "terminating" -> cluster.withObject(PvcFixtures.terminating(pvc));
+case "deleted" -> cluster.withoutObject(pvc.ref());
+default -> {}
+}
+cluster.reconcile();
+
+assertThat(abandoned()).hasSize(warnings);
+}
+
+@Test
+void warnsOfAPodThatIsEvictedBeforeItsRequestedRefill() {
     cluster.withSpec(
         with(
             KEEP,
