@@ -9,6 +9,7 @@ import java.util.Optional;
 /**
  * The progress of a restart, a scaling or a migration. It is only reported; no decision uses it.
  *
+ * @param summary a text such as {@code restarting pod 2 of 3, 1840 partitions to migrate, about 45s left}
  * @param completedPods the pods that were restarted, added or removed, and whose migrations have
  *     finished
  * @param currentPod the position of the pod in progress, starting at 1; in a batch, the highest
@@ -23,7 +24,7 @@ import java.util.Optional;
  *     joined
  */
 public record ChangeProgress(
-    int completedPods,
+String summary, int completedPods,
     int currentPod,
     int totalPods,
     Optional<Long> remainingPartitions,
@@ -58,21 +59,7 @@ public record ChangeProgress(
         : Duration.ofMinutes(Math.ceilDiv(estimate.toSeconds(), Duration.ofMinutes(1).toSeconds()));
   }
 
-  /** Returns a text such as {@code pod 2 of 3, 1840 partitions, about 45s left}. */
-  public String summary() {
-    List<String> parts = new ArrayList<>();
-    if (totalPods > 0) {
-      parts.add(
-          currentPod == completedPods
-              ? completedPods + " of " + totalPods + " pods done"
-              : "pod " + currentPod + " of " + totalPods);
-    }
-    remainingPartitions
-        .filter(count -> count > 0)
-        .ifPresent(count -> parts.add(count + (count == 1 ? " partition" : " partitions")));
-    timeLeft.ifPresent(time -> parts.add("about " + text(time) + " left"));
-    return String.join(", ", parts);
-  }
+
 
   /**
    * Returns the finished share, from 0 to 1. A pod in progress counts in part, according to the

@@ -1,5 +1,7 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.status.Disruption;
+import java.util.List;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -42,7 +44,22 @@ final class ProgressCalculator {
   /** A migration count that is unchanged for this long gives no estimate. */
   private static final Duration STALLED_AFTER = Duration.ofMinutes(1);
 
-  private final StatusInput input;
+  /** What a change does to a pod. */
+private enum Verb {
+RESTART("restarting", "waiting to restart"), ADD("adding", "waiting to add"), REMOVE("removing", "waiting to remove"),
+/** For pods to which different things happen, as when a rack is replaced. */
+CHANGE("changing", "waiting to change");
+
+private final String running;
+private final String waiting;
+
+Verb(String running, String waiting) {
+this.running = running;
+this.waiting = waiting;
+}
+}
+
+private final StatusInput input;
   private final ClusterHealth health;
   private final ObservedCluster observed;
   private final RackTopology topology;
@@ -117,7 +134,11 @@ final class ProgressCalculator {
 
   private Optional<ChangeProgress> calculate(
       ClusterPhase phase, Optional<MigrationStatus> migration) {
-    if (pending.isEmpty() && migration.filter(MigrationStatus::inProgress).isEmpty()) {
+    if (phase == ClusterPhase.BACKOFF_ACTIVE && !hasBegun()) {
+// The open breaker keeps the change from starting, so only a migration can make progress.
+pending.clear();
+}
+if (pending.isEmpty() && migration.filter(MigrationStatus::inProgress).isEmpty()) {
       return Optional.empty();
     }
     Optional<ChangeProgress> last = before.progress().filter(this::continues);
@@ -140,18 +161,50 @@ final class ProgressCalculator {
     int totalPods = completed + pending.size();
     Optional<Duration> timeLeft =
         timeLeft(
-            podStart.map(this::since), podDuration, migrationLeft, migratedShare(migrationStart));
-    return Optional.of(
-        new ChangeProgress(
+            podStart.map(this::since), podDuration, migrationLeft, migratedShare(migrationStart)).filter(_ -> !halted).map(ChangeProgress::rounded);
+return Optional.of(new ChangeProgress(summary(describePods(completed, currentPod, halted), timeLeft),
             completed,
             currentPod,
             totalPods,
             health.migrations(),
-            halted ? Optional.empty() : timeLeft.map(ChangeProgress::rounded),
-            podStart,
-            podDuration,
-            migrationStart));
-  }
+            timeLeft, podStart, podDuration, migrationStart));
+}
+
+private boolean hasBegun() {
+return !active.isEmpty() || finishedPods() > 0 || before.progress().filter(last -> last.completedPods() > 0).isPresent();
+}
+
+private String summary(Optional<String> pods, Optional<Duration> timeLeft) {
+Optional<String> partitions = health.migrations().filter(count -> count > 0).map(count -> count + (count == 1 ? " partition" : " partitions"));
+String work = pods.map(text -> text + partitions.map(", migrating "::concat).orElse("")).orElse("migrating " + partitions.orElse("partitions"));
+return work + timeLeft.map(time -> ", about " + ChangeProgress.text(time) + " left").orElse("");
+}
+
+private Optional<String> describePods(int completed, int currentPod, boolean halted) {
+if (pending.isEmpty()) {
+return Optional.empty();
+}
+int total = completed + pending.size();
+if (currentPod == completed) {
+return Optional.of(completed + " of " + total + " pods done");
+}
+List<Verb> verbs = (active.isEmpty() ? pending : active).stream().map(this::verb).distinct().toList();
+Verb verb = verbs.size() == 1 ? verbs.getFirst() : Verb.CHANGE;
+return Optional.of((halted && active.isEmpty() ? verb.waiting : verb.running) + " pod " + currentPod + " of " + total);
+}
+
+private Verb verb(String pod) {
+for (Disruption entry : state.journal().entries()) {
+if (entry.stage() == Disruption.Stage.STARTED && entry.pods().containsKey(pod)) {
+return RestartHistory.reason(entry.type()).isPresent() ? Verb.RESTART : Verb.REMOVE;
+}
+}
+if (topology.isSurplus(pod)) {
+return Verb.REMOVE;
+}
+boolean isNew = state.lastStable().filter(stable -> !stable.pods().containsKey(pod)).isPresent();
+return isNew ? Verb.ADD : Verb.RESTART;
+}
 
   /**
    * Returns the average time that the newly finished pods took. If that time cannot be measured,

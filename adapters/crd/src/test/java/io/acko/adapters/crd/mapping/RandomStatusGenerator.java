@@ -149,7 +149,7 @@ final class RandomStatusGenerator {
   }
 
   private ChangeProgress progress() {
-    return new ChangeProgress(
+    return new ChangeProgress("adding pod 1 of 2",
         count(),
         count(),
         count(),

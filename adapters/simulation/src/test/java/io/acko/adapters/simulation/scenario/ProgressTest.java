@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.scenario;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -111,8 +112,18 @@ class ProgressTest {
     assertThat(written.getFirst().progress().timeLeft()).isPresent();
   }
 
-  @Test
-  void firstPodHasNoEstimateBeforeItsMigration() {
+  @ParameterizedTest
+@CsvSource({"5, adding pod 1 of 1", "3, removing pod 1 of 1"})
+@Tag("full")
+void saysWhatHappensToThePod(int size, String text) {
+beginChange(spec -> spec.size(size));
+cluster.awaitPhase(ClusterPhase.COMPLETED);
+
+assertThat(written).extracting(one -> one.progress().summary()).isNotEmpty().allMatch(summary -> summary.startsWith(text));
+}
+
+@Test
+void firstPodHasNoEstimateBeforeItsMigration() {
     beginChange(spec -> spec.image(IMAGE));
     cluster.await(() -> progress().flatMap(ChangeProgress::migrationStart).isPresent());
 
@@ -128,6 +139,7 @@ class ProgressTest {
     cluster.edit(spec -> spec.paused(true));
     assertNoWrites();
     assertThat(progress().orElseThrow().timeLeft()).isEmpty();
+assertThat(progress().orElseThrow().summary()).startsWith("waiting to restart pod");
 
     cluster.edit(spec -> spec.paused(false));
     cluster.awaitPhase(ClusterPhase.COMPLETED);
@@ -161,7 +173,7 @@ class ProgressTest {
                     .info(pod.key(), "set-config:context=service;migrate-threads=0"));
 
     assertNoWrites();
-    assertThat(progress().orElseThrow().summary()).matches("pod 2 of 4, \\d+ partitions");
+    assertThat(progress().orElseThrow().summary()).matches("restarting pod 2 of 4, migrating \\d+ partitions");
   }
 
   /** Returns the errors of all estimates as shares of the whole change, in ascending order. */

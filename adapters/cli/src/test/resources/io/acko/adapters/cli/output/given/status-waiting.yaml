@@ -9,7 +9,7 @@ status:
   observedGeneration: 3
   aerospikeClusterSize: 3
   migrationStatus: {inProgress: true, remainingPartitions: 120, lastChecked: "2026-06-01T11:59:50Z"}
-  progress: {completedPods: 0, currentPod: 1, totalPods: 3, remainingPartitions: 120, secondsLeft: 540}
+  progress: {summary: "restarting pod 1 of 3, migrating 120 partitions, about 9m left", completedPods: 0, currentPod: 1, totalPods: 3, remainingPartitions: 120, secondsLeft: 540}
   lastBackup: {name: nightly-3, startTime: "2026-05-31T02:00:00Z", completionTime: "2026-05-31T02:20:00Z", location: "s3://backups/demo/20260531T020000Z-nightly-3-x7k2p"}
   pendingRestartPods: [demo-0-1, demo-0-2]
   operationStatus: {id: cli-20260601-115000, kind: PodRestart, phase: InProgress, completedPods: [demo-0-0], pods: {demo-0-1: uid-1, demo-0-2: uid-2}}

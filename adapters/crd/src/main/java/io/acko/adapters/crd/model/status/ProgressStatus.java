@@ -50,7 +50,7 @@ record ProgressStatus(
   }
 
   ChangeProgress toDomain() {
-    return new ChangeProgress(
+    return new ChangeProgress(summary,
         completedPods,
         currentPod,
         totalPods,
