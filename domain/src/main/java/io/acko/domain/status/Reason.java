@@ -338,7 +338,7 @@ public enum Reason implements ApiEnum {
       "VolumeNotWritable",
       Category.POD,
       "the server is not allowed to open its files, devices or directories",
-      "set spec.podSpec.securityContext.fsGroup, or run as the user that owns the files; if the file system has become read-only, check the disk"),
+      "set spec.podSpec.securityContext.runAsUser to the user that owns the files (0 for root), or change their owner; fsGroup helps only if the pod has none yet and the storage applies it; if the file system has become read-only, check the disk"),
   DISK_FAILED(
       "DiskFailed",
       Category.POD,
@@ -418,7 +418,7 @@ public enum Reason implements ApiEnum {
       "DeletionProtected",
       Category.OTHER,
       "the cluster was deleted, but deletion protection keeps it running",
-      "unset spec.lifecycle.deletionProtection to let the deletion continue"),
+      "to keep the data, turn off any cascadeDelete, export the resource, delete it again with --cascade=orphan --wait=false, unset spec.lifecycle.deletionProtection and apply the export; to let the deletion continue, only unset that field"),
   WRITE_CONFLICT(
       "WriteConflict",
       Category.OTHER,

@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile.report;
 
+import java.util.TreeSet;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.RecordHolders;
@@ -180,7 +181,7 @@ final class DataProblems {
     }
     if (downtime.isPresent() && planned.explainsAllAbsences()) {
       return Optional.of(
-          new Problem(Reason.RECORDS_UNAVAILABLE, message + ". " + downtime.get())
+          new Problem(Reason.RECORDS_UNAVAILABLE, message + ". " + downtime.get()).withAction(awaitReturn(context, absent))
               .withSeverity(Problem.Severity.INFO));
     }
     Set<String> inMemory =
@@ -192,6 +193,18 @@ final class DataProblems {
             message
                 + (persistent
                     ? ". These records return only if those pods return with their PVCs"
-                    : ". These records are lost if those servers stop or have stopped")));
+                    : ". These records are lost if those servers stop or have stopped")).withAction(awaitReturn(context, absent)));
   }
+
+/** Advises waiting only for the pods that will return, which a scaled-down pod does not. */
+private static String awaitReturn(SafetyContext context, List<String> absent) {
+Set<String> expected = new TreeSet<>(context.observed().names().pods(context.spec()));
+context.topology().statefulSets().forEach(set -> expected.addAll(set.retainedPods()));
+List<String> removed = absent.stream().filter(pod -> !expected.contains(pod)).toList();
+if (removed.isEmpty()) {
+return Reason.RECORDS_UNAVAILABLE.action();
+}
+List<String> returning = absent.stream().filter(expected::contains).toList();
+return (returning.isEmpty() ? "" : "wait for " + String.join(", ", returning) + " to rejoin; ") + "a scale-down has removed " + String.join(", ", removed) + ", so keep any PVCs that remain until you have checked the records";
+}
 }

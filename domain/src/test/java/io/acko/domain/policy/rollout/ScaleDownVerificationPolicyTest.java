@@ -1,5 +1,7 @@
 package io.acko.domain.policy.rollout;
 
+import io.acko.domain.status.Reason;
+import io.acko.domain.observation.ServerContainerState;
 import static io.acko.domain.policy.ScaleDowns.completeRemoval;
 import static io.acko.domain.policy.ScaleDowns.next;
 import static io.acko.domain.policy.ScaleDowns.rescale;
@@ -26,8 +28,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ScaleDownVerificationPolicyTest {
 
   @Test
-  @Tag("B102")
-  void clearsRemovedNodeFromSeeds() {
+void statusDoesNotWaitForTheRemovedPod() {
+TestCluster cluster = scalingDown(4, 3);
+completeRemoval(cluster, rescale(cluster), "A1");
+cluster.pod("demo-0-1").server(ServerContainerState.UNKNOWN).unreachable();
+cluster.reconcile();
+
+assertThat(cluster.status().problem(Reason.RECORDS_UNAVAILABLE).orElseThrow().action()).startsWith("wait for demo-0-1 to rejoin; a scale-down has removed demo-0-3");
+}
+
+@Test
+@Tag("B102")
+void clearsRemovedNodeFromSeeds() {
     TestCluster cluster = scalingDown(4, 3);
     completeRemoval(cluster, rescale(cluster), "A1");
     WriteStep.SendInfoCommands step =

@@ -13,8 +13,10 @@ import java.util.stream.Stream;
  * The number of pods and the server version of the cluster that is imported. If its {@code
  * aerospike.conf} is inside YAML, such as manifests or Helm values, the rest of that YAML may state
  * them. A value is empty if the YAML does not state it, or if it is ambiguous.
+ *
+ * @param candidates describes the workloads that state a number of pods, if it is unclear which of them runs the configuration
  */
-record OldDeployment(Optional<Integer> pods, Optional<ServerVersion> version) {
+record OldDeployment(Optional<Integer> pods, Optional<ServerVersion> version, List<String> candidates) {
   private static final List<String> WORKLOADS = List.of("StatefulSet", "Deployment");
 
   /**
@@ -41,7 +43,7 @@ record OldDeployment(Optional<Integer> pods, Optional<ServerVersion> version) {
             .toList();
     // Several workloads can be the racks of one cluster, or separate clusters.
     if (specs.size() != 1) {
-      return new OldDeployment(Optional.empty(), Optional.empty());
+      return new OldDeployment(Optional.empty(), Optional.empty(), candidates(documents));
     }
     JsonObject spec = specs.getFirst();
     return stated(
@@ -67,7 +69,10 @@ record OldDeployment(Optional<Integer> pods, Optional<ServerVersion> version) {
           "size %d: the number of pods in the YAML. To change it, use --size"
               .formatted(pods.get()));
     }
-    if (given.serverVersion().isEmpty() && version.isPresent()) {
+    if (given.size().isEmpty() && !candidates.isEmpty()) {
+notes.add(String.join(", ", candidates) + ". The import takes the size from a workload only if exactly one mounts this configuration, so use --size");
+}
+if (given.serverVersion().isEmpty() && version.isPresent()) {
       notes.add(
           "old server %s: the version of the image in the YAML. To change it, use --server-version"
               .formatted(version.get().text()));
@@ -102,7 +107,7 @@ record OldDeployment(Optional<Integer> pods, Optional<ServerVersion> version) {
             .flatMap(
                 image -> ServerVersion.inImage(image).flatMap(ServerVersion::minorVersion).stream())
             .filter(version -> version.major() >= ConfImport.OLDEST_MAJOR_VERSION)
-            .findFirst());
+            .findFirst(), List.of());
   }
 
   private static boolean mounts(ParsedResource workload, ParsedResource holder) {
@@ -115,4 +120,8 @@ record OldDeployment(Optional<Integer> pods, Optional<ServerVersion> version) {
                     volume.map("configMap").has("name", holder.name())
                         || volume.map("secret").has("secretName", holder.name()));
   }
+
+private static List<String> candidates(List<ParsedResource> documents) {
+return documents.stream().filter(one -> WORKLOADS.contains(one.kind())).flatMap(one -> one.object().map("spec").integer("replicas").stream().map(count -> "%s %s has replicas: %d".formatted(one.kind(), one.name(), count))).toList();
+}
 }

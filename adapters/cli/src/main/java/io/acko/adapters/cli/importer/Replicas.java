@@ -122,7 +122,7 @@ final class Replicas {
                 size,
                 isSingle
                     ? "the file has one replica and names no other node"
-                    : "the file does not say how many nodes there are"));
+                    : "aerospike.conf does not say how many nodes there are"));
     return size;
   }
 
