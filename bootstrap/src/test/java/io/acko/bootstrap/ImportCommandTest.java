@@ -90,7 +90,8 @@ class ImportCommandTest {
 
     assertThat(run("import -", configMap("db", CONF) + workload).out())
         .contains(" size: 6", "old server 5.1");
-    assertThat(run("import -", configMap("other", CONF) + workload).out()).contains(" size: 3", "has replicas: 6");
+    assertThat(run("import -", configMap("other", CONF) + workload).out())
+        .contains(" size: 3", "has replicas: 6");
   }
 
   @ParameterizedTest

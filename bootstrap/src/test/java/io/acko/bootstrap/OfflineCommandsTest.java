@@ -44,15 +44,24 @@ class OfflineCommandsTest {
   }
 
   @Test
-void productionSampleFollowsTheChecklistAndGetsNoWarning() throws IOException {
-String sample = "samples/production.yaml";
+  void productionSampleFollowsTheChecklistAndGetsNoWarning() throws IOException {
+    String sample = "samples/production.yaml";
 
-assertThat(new CliRunner().run("validate", "--strict", "-f", sample).code()).isZero();
-assertThat(Files.readString(Path.of(sample))).contains("replication-factor: 2", "multiPodPerHost: false", "cgroup-mem-tracking: true", "direct-files: true", "deletionProtection: true", "onPlannedRestart: Refill", "allowedClients:", "allow-unsafe-lua: false");
-}
+    assertThat(new CliRunner().run("validate", "--strict", "-f", sample).code()).isZero();
+    assertThat(Files.readString(Path.of(sample)))
+        .contains(
+            "replication-factor: 2",
+            "multiPodPerHost: false",
+            "cgroup-mem-tracking: true",
+            "direct-files: true",
+            "deletionProtection: true",
+            "onPlannedRestart: Refill",
+            "allowedClients:",
+            "allow-unsafe-lua: false");
+  }
 
-@Test
-void strictTreatsWarningsAsErrors() {
+  @Test
+  void strictTreatsWarningsAsErrors() {
     assertThat(new CliRunner().run("validate", "-f", GIVEN + "warned.yaml").code()).isZero();
     assertThat(new CliRunner().run("validate", "--strict", "-f", GIVEN + "warned.yaml").code())
         .isEqualTo(1);

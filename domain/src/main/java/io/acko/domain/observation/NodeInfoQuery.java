@@ -141,7 +141,9 @@ public record NodeInfoQuery(int size) {
         statistics.percent("system_free_mem_pct"),
         statistics.count("system_free_mem_kbytes").map(kibibytes -> kibibytes << 10),
         statistics.count("cluster_clock_skew_ms").map(Duration::ofMillis),
-        statistics.ids("cluster_clock_skew_outliers").map(ids -> ids.equals("null") ? List.of() : List.of(ids.split(",", -1))));
+        statistics
+            .ids("cluster_clock_skew_outliers")
+            .map(ids -> ids.equals("null") ? List.of() : List.of(ids.split(",", -1))));
   }
 
   private static SortedMap<String, ObservedNamespace> namespaces(

@@ -160,25 +160,49 @@ final class ServiceChecks {
   }
 
   private void clockSkew() {
-String skew = node.host().clockSkew().known().map(one -> one.toSeconds() + " s").orElse("too large");
-String figure = "the clock skew is " + skew;
-List<ObservedPod> outliers = observed.pods().stream().filter(this::isClockOutlier).toList();
-if (outliers.isEmpty()) {
-add(Reason.CLOCK_SKEW, figure);
-return;
-}
-String pods = outliers.stream().map(ObservedPod::name).collect(Collectors.joining(", "));
-String machines = outliers.stream().map(one -> one.nodeName().orElse("of " + one.name())).distinct().collect(Collectors.joining(", "));
-faults.add(new ServiceFault(Reason.CLOCK_SKEW, pod, namespace, figure + ", and the clock of " + pods + " differs from the others", "synchronize the clock of the Kubernetes node " + machines, now));
-}
+    String skew =
+        node.host().clockSkew().known().map(one -> one.toSeconds() + " s").orElse("too large");
+    String figure = "the clock skew is " + skew;
+    List<ObservedPod> outliers = observed.pods().stream().filter(this::isClockOutlier).toList();
+    if (outliers.isEmpty()) {
+      add(Reason.CLOCK_SKEW, figure);
+      return;
+    }
+    String pods = outliers.stream().map(ObservedPod::name).collect(Collectors.joining(", "));
+    String machines =
+        outliers.stream()
+            .map(one -> one.nodeName().orElse("of " + one.name()))
+            .distinct()
+            .collect(Collectors.joining(", "));
+    faults.add(
+        new ServiceFault(
+            Reason.CLOCK_SKEW,
+            pod,
+            namespace,
+            figure + ", and the clock of " + pods + " differs from the others",
+            "synchronize the clock of the Kubernetes node " + machines,
+            now));
+  }
 
-/** Returns whether every server that reports outliers names this pod. Beside the wrong clock, a single server can also name a clock that is off by only a few milliseconds. */
-private boolean isClockOutlier(ObservedPod other) {
-List<List<String>> reports = observed.aerospike().nodes().values().stream().flatMap(one -> one.flatMap(info -> info.host().clockOutliers()).known().stream()).filter(ids -> !ids.isEmpty()).toList();
-return !reports.isEmpty() && observed.node(other.name()).flatMap(AerospikeNodeInfo::nodeId).map(id -> reports.stream().allMatch(ids -> ids.contains(id))).is(true);
-}
+  /**
+   * Returns whether every server that reports outliers names this pod. Beside the wrong clock, a
+   * single server can also name a clock that is off by only a few milliseconds.
+   */
+  private boolean isClockOutlier(ObservedPod other) {
+    List<List<String>> reports =
+        observed.aerospike().nodes().values().stream()
+            .flatMap(one -> one.flatMap(info -> info.host().clockOutliers()).known().stream())
+            .filter(ids -> !ids.isEmpty())
+            .toList();
+    return !reports.isEmpty()
+        && observed
+            .node(other.name())
+            .flatMap(AerospikeNodeInfo::nodeId)
+            .map(id -> reports.stream().allMatch(ids -> ids.contains(id)))
+            .is(true);
+  }
 
-private void stopWrites(ObservedNamespace state) {
+  private void stopWrites(ObservedNamespace state) {
     if (state.clockSkewStopWrites().is(true)) {
       clockSkew();
     }

@@ -2,14 +2,13 @@ package io.acko.domain.status;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
  * The progress of a restart, a scaling or a migration. It is only reported; no decision uses it.
  *
- * @param summary a text such as {@code restarting pod 2 of 3, 1840 partitions to migrate, about 45s left}
+ * @param summary a text such as {@code restarting pod 2 of 3, migrating 1840 partitions, about 45s
+ *     left}
  * @param completedPods the pods that were restarted, added or removed, and whose migrations have
  *     finished
  * @param currentPod the position of the pod in progress, starting at 1; in a batch, the highest
@@ -24,7 +23,8 @@ import java.util.Optional;
  *     joined
  */
 public record ChangeProgress(
-String summary, int completedPods,
+    String summary,
+    int completedPods,
     int currentPod,
     int totalPods,
     Optional<Long> remainingPartitions,
@@ -58,8 +58,6 @@ String summary, int completedPods,
             Math.max(1, Math.ceilDiv(estimate.toSeconds(), SECONDS_STEP)) * SECONDS_STEP)
         : Duration.ofMinutes(Math.ceilDiv(estimate.toSeconds(), Duration.ofMinutes(1).toSeconds()));
   }
-
-
 
   /**
    * Returns the finished share, from 0 to 1. A pod in progress counts in part, according to the

@@ -125,12 +125,15 @@ class EvictionChecksTest {
     assertThat(checks(cluster.withSpec(cache)).evictableMembers(1)).isOne();
   }
 
-@Test
-void machineWithAWrongClockCanBeDrained() {
-TestCluster cluster = TestCluster.stable(3).reporting("statistics/cluster_clock_skew_ms", "60000").reporting("namespace/test/clock_skew_stop_writes", "true");
+  @Test
+  void machineWithAWrongClockCanBeDrained() {
+    TestCluster cluster =
+        TestCluster.stable(3)
+            .reporting("statistics/cluster_clock_skew_ms", "60000")
+            .reporting("namespace/test/clock_skew_stop_writes", "true");
 
-assertThat(checks(cluster).evictableMembers(1)).isOne();
-}
+    assertThat(checks(cluster).evictableMembers(1)).isOne();
+  }
 
   @Test
   void singleNodeStaysEvictable() {

@@ -59,7 +59,8 @@ final class ServerProcessRules {
               "open-files-above-limit",
               SERVICE + "proto-fd-max",
               "{} exceeds the highest limit of open files that the container can get, so the server fails to start",
-              "stay within the container's limit, which ulimit -Hn shows in the pod, and never exceed " + MAX_OPEN_FILES,
+              "stay within the container's limit, which ulimit -Hn shows in the pod, and never exceed "
+                  + MAX_OPEN_FILES,
               service(
                   (_, files) ->
                       ConfNumberParser.size(files.text()).stream()

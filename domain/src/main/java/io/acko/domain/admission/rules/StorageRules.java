@@ -107,7 +107,6 @@ final class StorageRules {
                               .filter(
                                   storage -> storage.at("deleteLocalStorageOnRestart").isTrue()),
                       "localStorageClasses")),
-          
           ValidationRule.warning(
               "local-classes-of-rack",
               "spec.rackConfig.racks[*].storage.deleteLocalStorageOnRestart",

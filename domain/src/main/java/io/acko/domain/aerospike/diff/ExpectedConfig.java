@@ -78,7 +78,9 @@ public final class ExpectedConfig {
     // While migrations are sped up or held, their settings differ from the file on purpose.
     // The agent sets the limit of incoming migrations first and restores it last.
     // Without the service section, it is unknown whether the agent is at work.
-List<String> temporary = !running.sections().containsKey(RunningConfig.SERVICE) || MigrationRequest.in(running).isPresent()
+    List<String> temporary =
+        !running.sections().containsKey(RunningConfig.SERVICE)
+                || MigrationRequest.in(running).isPresent()
                 || running.has(RunningConfig.SERVICE, MigrationRequest.INCOMING, "0")
             ? MigrationRequest.PARAMETERS
             : List.of();

@@ -34,7 +34,7 @@ public final class EvictionChecks {
 
   /** The checks that still block when the user accepts data loss. */
   private static final Set<SafetyCheck> WITHOUT_CONSENT =
-      Set.of( SafetyCheck.USAGE_KNOWN, SafetyCheck.ENOUGH_CAPACITY);
+      Set.of(SafetyCheck.USAGE_KNOWN, SafetyCheck.ENOUGH_CAPACITY);
 
   /**
    * How long a pod must be unready to count as broken. Without this delay, a single crash would

@@ -8,10 +8,8 @@ import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.facts.StalledMigrations;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.observation.AerospikeProcessInfo;
 import io.acko.domain.observation.ClusterStableResponse;
 import io.acko.domain.observation.ObservedMembership;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -238,10 +236,6 @@ final class MembershipChecks {
     }
     return failures;
   }
-
-
-
-
 
   /** Reports members whose value is bad or unknown. Unreachable members have their own check. */
   private static <T> List<String> each(

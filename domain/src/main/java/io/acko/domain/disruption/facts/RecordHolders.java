@@ -501,15 +501,22 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
             });
   }
 
-  /** Returns whether a recreated pod is known to find none of its stored records, because it has lost the PVCs or the data files of every namespace. */
-public boolean startsEmpty(String pod) {
-List<String> gone = Stream.concat(lostPvcs(pod), unusablePvcs(pod)).toList();
-Set<String> stored = storedReplicas().keySet();
-List<String> readable = stored.stream().filter(name -> !findsOldFiles(pod, name).is(false)).toList();
-return !stored.isEmpty() && snapshot.storage().pvcs().keySet().stream().filter(pvc -> stores(pvc, pod, readable)).allMatch(gone::contains);
-}
+  /**
+   * Returns whether a recreated pod is known to find none of its stored records, because it has
+   * lost the PVCs or the data files of every namespace.
+   */
+  public boolean startsEmpty(String pod) {
+    List<String> gone = Stream.concat(lostPvcs(pod), unusablePvcs(pod)).toList();
+    Set<String> stored = storedReplicas().keySet();
+    List<String> readable =
+        stored.stream().filter(name -> !findsOldFiles(pod, name).is(false)).toList();
+    return !stored.isEmpty()
+        && snapshot.storage().pvcs().keySet().stream()
+            .filter(pvc -> stores(pvc, pod, readable))
+            .allMatch(gone::contains);
+  }
 
-/** Returns whether a scale-down has removed the pod. */
+  /** Returns whether a scale-down has removed the pod. */
   public boolean wasRemoved(String pod) {
     return removal(pod).isPresent();
   }

@@ -1,6 +1,5 @@
 package io.acko.domain.reconcile.report;
 
-import java.util.TreeSet;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.RecordHolders;
@@ -21,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Finds the records that are lost, unavailable or short of replicas. */
@@ -181,7 +181,8 @@ final class DataProblems {
     }
     if (downtime.isPresent() && planned.explainsAllAbsences()) {
       return Optional.of(
-          new Problem(Reason.RECORDS_UNAVAILABLE, message + ". " + downtime.get()).withAction(awaitReturn(context, absent))
+          new Problem(Reason.RECORDS_UNAVAILABLE, message + ". " + downtime.get())
+              .withAction(awaitReturn(context, absent))
               .withSeverity(Problem.Severity.INFO));
     }
     Set<String> inMemory =
@@ -189,22 +190,26 @@ final class DataProblems {
     boolean persistent = Collections.disjoint(withoutReplica, inMemory);
     return Optional.of(
         new Problem(
-            Reason.RECORDS_UNAVAILABLE,
-            message
-                + (persistent
-                    ? ". These records return only if those pods return with their PVCs"
-                    : ". These records are lost if those servers stop or have stopped")).withAction(awaitReturn(context, absent)));
+                Reason.RECORDS_UNAVAILABLE,
+                message
+                    + (persistent
+                        ? ". These records return only if those pods return with their PVCs"
+                        : ". These records are lost if those servers stop or have stopped"))
+            .withAction(awaitReturn(context, absent)));
   }
 
-/** Advises waiting only for the pods that will return, which a scaled-down pod does not. */
-private static String awaitReturn(SafetyContext context, List<String> absent) {
-Set<String> expected = new TreeSet<>(context.observed().names().pods(context.spec()));
-context.topology().statefulSets().forEach(set -> expected.addAll(set.retainedPods()));
-List<String> removed = absent.stream().filter(pod -> !expected.contains(pod)).toList();
-if (removed.isEmpty()) {
-return Reason.RECORDS_UNAVAILABLE.action();
-}
-List<String> returning = absent.stream().filter(expected::contains).toList();
-return (returning.isEmpty() ? "" : "wait for " + String.join(", ", returning) + " to rejoin; ") + "a scale-down has removed " + String.join(", ", removed) + ", so keep any PVCs that remain until you have checked the records";
-}
+  /** Advises waiting only for the pods that will return, which a scaled-down pod does not. */
+  private static String awaitReturn(SafetyContext context, List<String> absent) {
+    Set<String> expected = new TreeSet<>(context.observed().names().pods(context.spec()));
+    context.topology().statefulSets().forEach(set -> expected.addAll(set.retainedPods()));
+    List<String> removed = absent.stream().filter(pod -> !expected.contains(pod)).toList();
+    if (removed.isEmpty()) {
+      return Reason.RECORDS_UNAVAILABLE.action();
+    }
+    List<String> returning = absent.stream().filter(expected::contains).toList();
+    return (returning.isEmpty() ? "" : "wait for " + String.join(", ", returning) + " to rejoin; ")
+        + "a scale-down has removed "
+        + String.join(", ", removed)
+        + ", so keep any PVCs that remain until you have checked the records";
+  }
 }

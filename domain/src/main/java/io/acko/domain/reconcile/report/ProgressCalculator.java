@@ -1,7 +1,5 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.status.Disruption;
-import java.util.List;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -11,6 +9,7 @@ import io.acko.domain.status.ChangeProgress;
 import io.acko.domain.status.ChangeProgress.Sample;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.MigrationStatus;
 import io.acko.domain.status.OperationState;
@@ -18,6 +17,7 @@ import io.acko.domain.status.Reason;
 import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -45,21 +45,23 @@ final class ProgressCalculator {
   private static final Duration STALLED_AFTER = Duration.ofMinutes(1);
 
   /** What a change does to a pod. */
-private enum Verb {
-RESTART("restarting", "waiting to restart"), ADD("adding", "waiting to add"), REMOVE("removing", "waiting to remove"),
-/** For pods to which different things happen, as when a rack is replaced. */
-CHANGE("changing", "waiting to change");
+  private enum Verb {
+    RESTART("restarting", "waiting to restart"),
+    ADD("adding", "waiting to add"),
+    REMOVE("removing", "waiting to remove"),
+    /** For pods to which different things happen, as when a rack is replaced. */
+    CHANGE("changing", "waiting to change");
 
-private final String running;
-private final String waiting;
+    private final String running;
+    private final String waiting;
 
-Verb(String running, String waiting) {
-this.running = running;
-this.waiting = waiting;
-}
-}
+    Verb(String running, String waiting) {
+      this.running = running;
+      this.waiting = waiting;
+    }
+  }
 
-private final StatusInput input;
+  private final StatusInput input;
   private final ClusterHealth health;
   private final ObservedCluster observed;
   private final RackTopology topology;
@@ -135,10 +137,10 @@ private final StatusInput input;
   private Optional<ChangeProgress> calculate(
       ClusterPhase phase, Optional<MigrationStatus> migration) {
     if (phase == ClusterPhase.BACKOFF_ACTIVE && !hasBegun()) {
-// The open breaker keeps the change from starting, so only a migration can make progress.
-pending.clear();
-}
-if (pending.isEmpty() && migration.filter(MigrationStatus::inProgress).isEmpty()) {
+      // The open breaker keeps the change from starting, so only a migration can make progress.
+      pending.clear();
+    }
+    if (pending.isEmpty() && migration.filter(MigrationStatus::inProgress).isEmpty()) {
       return Optional.empty();
     }
     Optional<ChangeProgress> last = before.progress().filter(this::continues);
@@ -161,50 +163,75 @@ if (pending.isEmpty() && migration.filter(MigrationStatus::inProgress).isEmpty()
     int totalPods = completed + pending.size();
     Optional<Duration> timeLeft =
         timeLeft(
-            podStart.map(this::since), podDuration, migrationLeft, migratedShare(migrationStart)).filter(_ -> !halted).map(ChangeProgress::rounded);
-return Optional.of(new ChangeProgress(summary(describePods(completed, currentPod, halted), timeLeft),
+                podStart.map(this::since),
+                podDuration,
+                migrationLeft,
+                migratedShare(migrationStart))
+            .filter(_ -> !halted)
+            .map(ChangeProgress::rounded);
+    return Optional.of(
+        new ChangeProgress(
+            summary(describePods(completed, currentPod, halted), timeLeft),
             completed,
             currentPod,
             totalPods,
             health.migrations(),
-            timeLeft, podStart, podDuration, migrationStart));
-}
+            timeLeft,
+            podStart,
+            podDuration,
+            migrationStart));
+  }
 
-private boolean hasBegun() {
-return !active.isEmpty() || finishedPods() > 0 || before.progress().filter(last -> last.completedPods() > 0).isPresent();
-}
+  private boolean hasBegun() {
+    return !active.isEmpty()
+        || finishedPods() > 0
+        || before.progress().filter(last -> last.completedPods() > 0).isPresent();
+  }
 
-private String summary(Optional<String> pods, Optional<Duration> timeLeft) {
-Optional<String> partitions = health.migrations().filter(count -> count > 0).map(count -> count + (count == 1 ? " partition" : " partitions"));
-String work = pods.map(text -> text + partitions.map(", migrating "::concat).orElse("")).orElse("migrating " + partitions.orElse("partitions"));
-return work + timeLeft.map(time -> ", about " + ChangeProgress.text(time) + " left").orElse("");
-}
+  private String summary(Optional<String> pods, Optional<Duration> timeLeft) {
+    Optional<String> partitions =
+        health
+            .migrations()
+            .filter(count -> count > 0)
+            .map(count -> count + (count == 1 ? " partition" : " partitions"));
+    String work =
+        pods.map(text -> text + partitions.map(", migrating "::concat).orElse(""))
+            .orElse("migrating " + partitions.orElse("partitions"));
+    return work + timeLeft.map(time -> ", about " + ChangeProgress.text(time) + " left").orElse("");
+  }
 
-private Optional<String> describePods(int completed, int currentPod, boolean halted) {
-if (pending.isEmpty()) {
-return Optional.empty();
-}
-int total = completed + pending.size();
-if (currentPod == completed) {
-return Optional.of(completed + " of " + total + " pods done");
-}
-List<Verb> verbs = (active.isEmpty() ? pending : active).stream().map(this::verb).distinct().toList();
-Verb verb = verbs.size() == 1 ? verbs.getFirst() : Verb.CHANGE;
-return Optional.of((halted && active.isEmpty() ? verb.waiting : verb.running) + " pod " + currentPod + " of " + total);
-}
+  private Optional<String> describePods(int completed, int currentPod, boolean halted) {
+    if (pending.isEmpty()) {
+      return Optional.empty();
+    }
+    int total = completed + pending.size();
+    if (currentPod == completed) {
+      return Optional.of(completed + " of " + total + " pods done");
+    }
+    List<Verb> verbs =
+        (active.isEmpty() ? pending : active).stream().map(this::verb).distinct().toList();
+    Verb verb = verbs.size() == 1 ? verbs.getFirst() : Verb.CHANGE;
+    return Optional.of(
+        (halted && active.isEmpty() ? verb.waiting : verb.running)
+            + " pod "
+            + currentPod
+            + " of "
+            + total);
+  }
 
-private Verb verb(String pod) {
-for (Disruption entry : state.journal().entries()) {
-if (entry.stage() == Disruption.Stage.STARTED && entry.pods().containsKey(pod)) {
-return RestartHistory.reason(entry.type()).isPresent() ? Verb.RESTART : Verb.REMOVE;
-}
-}
-if (topology.isSurplus(pod)) {
-return Verb.REMOVE;
-}
-boolean isNew = state.lastStable().filter(stable -> !stable.pods().containsKey(pod)).isPresent();
-return isNew ? Verb.ADD : Verb.RESTART;
-}
+  private Verb verb(String pod) {
+    for (Disruption entry : state.journal().entries()) {
+      if (entry.stage() == Disruption.Stage.STARTED && entry.pods().containsKey(pod)) {
+        return RestartHistory.reason(entry.type()).isPresent() ? Verb.RESTART : Verb.REMOVE;
+      }
+    }
+    if (topology.isSurplus(pod)) {
+      return Verb.REMOVE;
+    }
+    boolean isNew =
+        state.lastStable().filter(stable -> !stable.pods().containsKey(pod)).isPresent();
+    return isNew ? Verb.ADD : Verb.RESTART;
+  }
 
   /**
    * Returns the average time that the newly finished pods took. If that time cannot be measured,

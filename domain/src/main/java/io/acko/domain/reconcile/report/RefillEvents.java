@@ -13,12 +13,10 @@ import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
-import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PodRestart;
 import io.acko.domain.status.Refill;
-import io.acko.domain.status.RestartReason;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,7 +83,8 @@ final class RefillEvents {
         .filter(restart -> !before.restarts().contains(restart))
         .filter(restart -> observed.pod(restart.pod()).flatMap(ObservedPod::refill).isPresent())
         .filter(restart -> wasDue(restart, observed.spec(), before.operatorState()))
-        .filter(restart -> !hasRefill(restart.pod(), before, after)).filter(restart -> !startsEmpty(restart, observed))
+        .filter(restart -> !hasRefill(restart.pod(), before, after))
+        .filter(restart -> !startsEmpty(restart, observed))
         .map(
             restart ->
                 kept(
@@ -107,8 +106,7 @@ final class RefillEvents {
             .map(OperationState::pendingPods);
     Optional<Disruption> refilling =
         spec.lifecycle().refillsOnRestart() ? state.journal().current() : Optional.empty();
-    Stream<Map<String, Uid>> replaced =
-        refilling.stream().map(Disruption::pods);
+    Stream<Map<String, Uid>> replaced = refilling.stream().map(Disruption::pods);
     return Stream.concat(requested, replaced)
         .flatMap(pods -> Stream.ofNullable(pods.get(restart.pod())))
         .anyMatch(uid -> !uid.equals(restart.uid()));
@@ -128,12 +126,15 @@ final class RefillEvents {
   }
 
   /** A pod that has lost its storage needs no refill, whatever the reason of its restart was. */
-private static boolean startsEmpty(PodRestart restart, ObservedCluster observed) {
-SafetyContext context = SafetyContext.of(observed, observed.storedState(), restart.at());
-return context.lastStable().filter(stable -> new RecordHolders(context, stable).startsEmpty(restart.pod())).isPresent();
-}
+  private static boolean startsEmpty(PodRestart restart, ObservedCluster observed) {
+    SafetyContext context = SafetyContext.of(observed, observed.storedState(), restart.at());
+    return context
+        .lastStable()
+        .filter(stable -> new RecordHolders(context, stable).startsEmpty(restart.pod()))
+        .isPresent();
+  }
 
-private static ClusterEvent kept(String pod, Uid uid, String why) {
+  private static ClusterEvent kept(String pod, Uid uid, String why) {
     return ClusterEvent.warning(
         ABANDONED,
         pod

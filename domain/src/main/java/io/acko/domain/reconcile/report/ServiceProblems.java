@@ -1,8 +1,8 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.aerospike.diff.ExpectedConfig;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.aerospike.info.RunningConfig;
-import io.acko.domain.aerospike.diff.ExpectedConfig;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.Limit;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -34,7 +34,8 @@ import java.util.stream.Collectors;
  */
 final class ServiceProblems {
   private static final int MAX_DIFFERENCES = 10;
-private static final String END_PAUSE = "set the values that you changed by hand back with asinfo -v set-config; keep migrate-threads 0 out of the spec, because it stops all migrations";
+  private static final String END_PAUSE =
+      "set the values that you changed by hand back with asinfo -v set-config; keep migrate-threads 0 out of the spec, because it stops all migrations";
 
   private ServiceProblems() {}
 
@@ -82,10 +83,13 @@ private static final String END_PAUSE = "set the values that you changed by hand
             ? ""
             : "Namespace " + first.namespace() + " ";
     if (first.reason() == Reason.CLOCK_SKEW) {
-// One wrong clock stops writes on every pod, so a list of these pods would hide the cause.
-return new Problem(first.reason(), first.namespace(), subject + effect(first) + ": " + first.figure()).withAction(first.remedy());
-}
-String pods = faults.stream().map(ServiceFault::pod).distinct().collect(Collectors.joining(", "));
+      // One wrong clock stops writes on every pod, so a list of these pods would hide the cause.
+      return new Problem(
+              first.reason(), first.namespace(), subject + effect(first) + ": " + first.figure())
+          .withAction(first.remedy());
+    }
+    String pods =
+        faults.stream().map(ServiceFault::pod).distinct().collect(Collectors.joining(", "));
     String source =
         faults.stream().allMatch(one -> one.figure().equals(first.figure()))
             ? ""
@@ -226,9 +230,17 @@ String pods = faults.stream().map(ServiceFault::pod).distinct().collect(Collecto
                         + one.getKey())
             .collect(Collectors.joining("; "));
     int more = podsByDifference.size() - MAX_DIFFERENCES;
-    Problem drift = new Problem(Reason.CONFIG_DRIFT, more > 0 ? shown + "; and " + more + " more" : shown);
-// A hold looks like a manual pause if the limit of incoming migrations was set during it.
-boolean isPaused = observed.aerospike().nodes().values().stream().flatMap(node -> node.known().stream()).map(node -> node.service().config()).anyMatch(config -> config.has(RunningConfig.SERVICE, MigrationRequest.THREADS, "0") && !MigrationRequest.isHeld(config));
-return Optional.of(isPaused ? drift.withAction(END_PAUSE) : drift);
+    Problem drift =
+        new Problem(Reason.CONFIG_DRIFT, more > 0 ? shown + "; and " + more + " more" : shown);
+    // A hold looks like a manual pause if the limit of incoming migrations was set during it.
+    boolean isPaused =
+        observed.aerospike().nodes().values().stream()
+            .flatMap(node -> node.known().stream())
+            .map(node -> node.service().config())
+            .anyMatch(
+                config ->
+                    config.has(RunningConfig.SERVICE, MigrationRequest.THREADS, "0")
+                        && !MigrationRequest.isHeld(config));
+    return Optional.of(isPaused ? drift.withAction(END_PAUSE) : drift);
   }
 }

@@ -1,7 +1,5 @@
 package io.acko.domain.policy.rollout;
 
-import io.acko.domain.status.Reason;
-import io.acko.domain.observation.ServerContainerState;
 import static io.acko.domain.policy.ScaleDowns.completeRemoval;
 import static io.acko.domain.policy.ScaleDowns.next;
 import static io.acko.domain.policy.ScaleDowns.rescale;
@@ -17,6 +15,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,18 +27,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ScaleDownVerificationPolicyTest {
 
   @Test
-void statusDoesNotWaitForTheRemovedPod() {
-TestCluster cluster = scalingDown(4, 3);
-completeRemoval(cluster, rescale(cluster), "A1");
-cluster.pod("demo-0-1").server(ServerContainerState.UNKNOWN).unreachable();
-cluster.reconcile();
+  void statusDoesNotWaitForTheRemovedPod() {
+    TestCluster cluster =
+        TestCluster.stable(TestCluster.withReplicationFactor(TestCluster.spec(3), 1), 1)
+            .withSpec(TestCluster.withReplicationFactor(TestCluster.spec(2), 1))
+            .allowDataLoss("test");
+    completeRemoval(cluster, rescale(cluster), "A1");
 
-assertThat(cluster.status().problem(Reason.RECORDS_UNAVAILABLE).orElseThrow().action()).startsWith("wait for demo-0-1 to rejoin; a scale-down has removed demo-0-3");
-}
+    assertThat(cluster.status().problems())
+        .extracting(Problem::action)
+        .anyMatch(action -> action.startsWith("a scale-down has removed demo-0-2"))
+        .noneMatch(action -> action.contains("rejoin"));
+  }
 
-@Test
-@Tag("B102")
-void clearsRemovedNodeFromSeeds() {
+  @Test
+  @Tag("B102")
+  void clearsRemovedNodeFromSeeds() {
     TestCluster cluster = scalingDown(4, 3);
     completeRemoval(cluster, rescale(cluster), "A1");
     WriteStep.SendInfoCommands step =

@@ -231,6 +231,17 @@ class DynamicConfigPolicyTest {
   }
 
   @Test
+  void changeThatTheOpenBreakerHoldsUpHasNoProgress() {
+    TestCluster cluster = wanting(world(true));
+    cluster.withSpec(ClusterSpec.read(cluster.spec().document().with("size", JsonValue.of(2))));
+    refusing.add("demo-0-1");
+    runScenario(cluster, 12);
+
+    assertThat(cluster.status().phase()).contains(ClusterPhase.BACKOFF_ACTIVE);
+    assertThat(cluster.status().progress()).isEmpty();
+  }
+
+  @Test
   void statusListsNoParametersAfterRollback() {
     TestCluster cluster = wanting(world(true));
     refusing.add("demo-0-1");

@@ -1,11 +1,8 @@
 package io.acko.domain.policy.startup;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.acko.domain.PvcFixtures;
-import io.acko.domain.observation.ObservedObject;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.DisruptionCheckResult;
 import io.acko.domain.disruption.ReconcileDelays;
@@ -13,6 +10,7 @@ import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
@@ -31,6 +29,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The operator's part of a refill, from the recorded restart to the command for the new pod. */
 class RefillPolicyTest {
@@ -276,24 +276,24 @@ class RefillPolicyTest {
   }
 
   @ParameterizedTest
-@CsvSource({"kept, 1", "terminating, 0", "deleted, 0"})
-void warnsOfASkippedRefillOnlyIfThePvcIsKept(String state, int warnings) {
-cluster.withPvcs().reconcile();
-cluster.pod(POD).down("Error");
-restart();
-ObservedObject pvc = cluster.observed().object(ObjectNames.pvc("data", POD)).orElseThrow();
-switch (state) {
-case "terminating" -> cluster.withObject(PvcFixtures.terminating(pvc));
-case "deleted" -> cluster.withoutObject(pvc.ref());
-default -> {}
-}
-cluster.reconcile();
+  @CsvSource({"kept, 1", "terminating, 0", "deleted, 0"})
+  void warnsOfASkippedRefillOnlyIfThePvcIsKept(String state, int warnings) {
+    cluster.withPvcs().reconcile();
+    cluster.pod(POD).down("Error");
+    restart();
+    ObservedObject pvc = cluster.observed().object(ObjectNames.pvc("data", POD)).orElseThrow();
+    switch (state) {
+      case "terminating" -> cluster.withObject(PvcFixtures.terminating(pvc));
+      case "deleted" -> cluster.withoutObject(pvc.ref());
+      default -> {}
+    }
+    cluster.reconcile();
 
-assertThat(abandoned()).hasSize(warnings);
-}
+    assertThat(abandoned()).hasSize(warnings);
+  }
 
-@Test
-void warnsOfAPodThatIsEvictedBeforeItsRequestedRefill() {
+  @Test
+  void warnsOfAPodThatIsEvictedBeforeItsRequestedRefill() {
     cluster.withSpec(
         with(
             KEEP,

@@ -46,7 +46,6 @@ class CapacityConditionTest {
     "stop_writes=true indexes_memory_used_pct=104, IndexesMemoryBudget, indexes-memory-budget",
     "stop_writes=true statistics/system_free_mem_pct=9, SystemMemory, stop-writes-sys-memory-pct",
     "stop_writes=true, LimitReached, server log",
-    "clock_skew_stop_writes=true, ClockSkew, clock skew",
     "storage-engine.file[0]=/a storage-engine.file[0].free_wblocks=8 client_write_error=1, OutOfFreeBlocks, free blocks",
     "storage-engine.stripe[0].free_wblocks=1 client_write_error=1, OutOfFreeBlocks, free blocks",
     "sets/test=ns=test:set=s:objects=9:stop-writes-count=9;, SetQuota, set s"

@@ -230,20 +230,36 @@ class ServiceProblemsTest {
         .doesNotContain("migrate");
   }
 
-@ParameterizedTest
-@CsvSource({"B1, clock of demo-0-1 differs, node worker-2", "'F9,B1', clock of demo-0-1 differs, node worker-2", "null, 60 s, the Kubernetes nodes", "B, 60 s, the Kubernetes nodes", "?, 60 s, the Kubernetes nodes"})
-void clockSkewNamesOnlyTheOutlier(String outliers, String message, String action) {
-cluster.pod(POD).on("worker-2").responses().set("node", "B1");
-reportOnAll("clock_skew_stop_writes=true statistics/cluster_clock_skew_ms=60000 statistics/cluster_clock_skew_outliers=" + outliers);
+  @ParameterizedTest
+  @CsvSource({
+    "B1, clock of demo-0-1 differs, node worker-2",
+    "'F9,B1', clock of demo-0-1 differs, node worker-2",
+    "null, 60 s, the Kubernetes nodes",
+    "B, 60 s, the Kubernetes nodes",
+    "?, 60 s, the Kubernetes nodes"
+  })
+  void clockSkewNamesOnlyTheOutlier(String outliers, String message, String action) {
+    cluster.pod(POD).on("worker-2").responses().set("node", "B1");
+    reportOnAll(
+        "clock_skew_stop_writes=true statistics/cluster_clock_skew_ms=60000 statistics/cluster_clock_skew_outliers="
+            + outliers);
 
-assertThat(problem(Reason.CLOCK_SKEW).message()).contains(message).doesNotContain("demo-0-0", "demo-0-2");
-assertThat(problem(Reason.CLOCK_SKEW).action()).endsWith(action);
-}
+    assertThat(problem(Reason.CLOCK_SKEW).message())
+        .contains(message)
+        .doesNotContain("demo-0-0", "demo-0-2");
+    assertThat(problem(Reason.CLOCK_SKEW).action()).endsWith(action);
+    assertThat(cluster.status().trueCondition(ConditionType.STOP_WRITES).orElseThrow().reason())
+        .isEqualTo("ClockSkew");
+    assertThat(cluster.status().trueCondition(ConditionType.READY)).isEmpty();
+  }
 
-@ParameterizedTest
-@CsvSource({"0, keep migrate-threads 0 out of the spec", "2, put the running value into the spec"})
-void pauseOfMigrationsIsNeverAdvisedForTheSpec(int threads, String action) {
-report("service/migrate-max-num-incoming=4 service/migrate-threads=" + threads);
-assertThat(problem(Reason.CONFIG_DRIFT).action()).contains(action);
-}
+  @ParameterizedTest
+  @CsvSource({
+    "0, keep migrate-threads 0 out of the spec",
+    "2, put the running value into the spec"
+  })
+  void pauseOfMigrationsIsNeverAdvisedForTheSpec(int threads, String action) {
+    report("service/migrate-max-num-incoming=4 service/migrate-threads=" + threads);
+    assertThat(problem(Reason.CONFIG_DRIFT).action()).contains(action);
+  }
 }

@@ -14,9 +14,11 @@ import java.util.stream.Stream;
  * aerospike.conf} is inside YAML, such as manifests or Helm values, the rest of that YAML may state
  * them. A value is empty if the YAML does not state it, or if it is ambiguous.
  *
- * @param candidates describes the workloads that state a number of pods, if it is unclear which of them runs the configuration
+ * @param candidates describes the workloads that state a number of pods, if it is unclear which of
+ *     them runs the configuration
  */
-record OldDeployment(Optional<Integer> pods, Optional<ServerVersion> version, List<String> candidates) {
+record OldDeployment(
+    Optional<Integer> pods, Optional<ServerVersion> version, List<String> candidates) {
   private static final List<String> WORKLOADS = List.of("StatefulSet", "Deployment");
 
   /**
@@ -70,9 +72,11 @@ record OldDeployment(Optional<Integer> pods, Optional<ServerVersion> version, Li
               .formatted(pods.get()));
     }
     if (given.size().isEmpty() && !candidates.isEmpty()) {
-notes.add(String.join(", ", candidates) + ". The import takes the size from a workload only if exactly one mounts this configuration, so use --size");
-}
-if (given.serverVersion().isEmpty() && version.isPresent()) {
+      notes.add(
+          String.join(", ", candidates)
+              + ". The import takes the size from a workload only if exactly one mounts this configuration, so use --size");
+    }
+    if (given.serverVersion().isEmpty() && version.isPresent()) {
       notes.add(
           "old server %s: the version of the image in the YAML. To change it, use --server-version"
               .formatted(version.get().text()));
@@ -107,7 +111,8 @@ if (given.serverVersion().isEmpty() && version.isPresent()) {
             .flatMap(
                 image -> ServerVersion.inImage(image).flatMap(ServerVersion::minorVersion).stream())
             .filter(version -> version.major() >= ConfImport.OLDEST_MAJOR_VERSION)
-            .findFirst(), List.of());
+            .findFirst(),
+        List.of());
   }
 
   private static boolean mounts(ParsedResource workload, ParsedResource holder) {
@@ -121,7 +126,14 @@ if (given.serverVersion().isEmpty() && version.isPresent()) {
                         || volume.map("secret").has("secretName", holder.name()));
   }
 
-private static List<String> candidates(List<ParsedResource> documents) {
-return documents.stream().filter(one -> WORKLOADS.contains(one.kind())).flatMap(one -> one.object().map("spec").integer("replicas").stream().map(count -> "%s %s has replicas: %d".formatted(one.kind(), one.name(), count))).toList();
-}
+  private static List<String> candidates(List<ParsedResource> documents) {
+    return documents.stream()
+        .filter(one -> WORKLOADS.contains(one.kind()))
+        .flatMap(
+            one ->
+                one.object().map("spec").integer("replicas").stream()
+                    .map(
+                        count -> "%s %s has replicas: %d".formatted(one.kind(), one.name(), count)))
+        .toList();
+  }
 }

@@ -54,7 +54,9 @@ class RestartWaiterTest {
 
     assertThat(restart().exitCode()).isZero();
     assertThat(out.toString())
-        .containsSubsequence("[--------------------] restarting pod 1 of 3", "[#############-------] restarting pod 3")
+        .containsSubsequence(
+            "[--------------------] restarting pod 1 of 3",
+            "[#############-------] restarting pod 3")
         .doesNotContain("\n")
         .endsWith("\r\033[K");
   }

@@ -149,7 +149,8 @@ final class RandomStatusGenerator {
   }
 
   private ChangeProgress progress() {
-    return new ChangeProgress("adding pod 1 of 2",
+    return new ChangeProgress(
+        "adding pod 1 of 2",
         count(),
         count(),
         count(),

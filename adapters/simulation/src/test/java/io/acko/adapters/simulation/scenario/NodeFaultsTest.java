@@ -62,7 +62,9 @@ class NodeFaultsTest {
   void serverReportsClockSkew() {
     hosts.skew(first(), Duration.ofSeconds(30));
 
-    assertThat(statistics()).contains("cluster_clock_skew_ms=30000;").containsPattern("cluster_clock_skew_outliers=[0-9A-F]+;");
+    assertThat(statistics())
+        .contains("cluster_clock_skew_ms=30000;")
+        .containsPattern("cluster_clock_skew_outliers=[0-9A-F]+;");
   }
 
   private void meanwhile(Runnable check) {

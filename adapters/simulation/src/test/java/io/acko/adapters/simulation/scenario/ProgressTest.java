@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.scenario;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares {@code status.progress} with what happens afterwards. */
@@ -113,17 +113,20 @@ class ProgressTest {
   }
 
   @ParameterizedTest
-@CsvSource({"5, adding pod 1 of 1", "3, removing pod 1 of 1"})
-@Tag("full")
-void saysWhatHappensToThePod(int size, String text) {
-beginChange(spec -> spec.size(size));
-cluster.awaitPhase(ClusterPhase.COMPLETED);
+  @CsvSource({"5, adding|waiting to add", "3, removing|waiting to remove"})
+  @Tag("full")
+  void saysWhatHappensToThePod(int size, String verb) {
+    beginChange(spec -> spec.size(size));
+    cluster.awaitPhase(ClusterPhase.COMPLETED);
 
-assertThat(written).extracting(one -> one.progress().summary()).isNotEmpty().allMatch(summary -> summary.startsWith(text));
-}
+    assertThat(written)
+        .extracting(one -> one.progress().summary())
+        .isNotEmpty()
+        .allMatch(summary -> summary.matches("(" + verb + ") pod 1 of 1.*"));
+  }
 
-@Test
-void firstPodHasNoEstimateBeforeItsMigration() {
+  @Test
+  void firstPodHasNoEstimateBeforeItsMigration() {
     beginChange(spec -> spec.image(IMAGE));
     cluster.await(() -> progress().flatMap(ChangeProgress::migrationStart).isPresent());
 
@@ -139,7 +142,7 @@ void firstPodHasNoEstimateBeforeItsMigration() {
     cluster.edit(spec -> spec.paused(true));
     assertNoWrites();
     assertThat(progress().orElseThrow().timeLeft()).isEmpty();
-assertThat(progress().orElseThrow().summary()).startsWith("waiting to restart pod");
+    assertThat(progress().orElseThrow().summary()).startsWith("waiting to restart pod");
 
     cluster.edit(spec -> spec.paused(false));
     cluster.awaitPhase(ClusterPhase.COMPLETED);
@@ -173,7 +176,8 @@ assertThat(progress().orElseThrow().summary()).startsWith("waiting to restart po
                     .info(pod.key(), "set-config:context=service;migrate-threads=0"));
 
     assertNoWrites();
-    assertThat(progress().orElseThrow().summary()).matches("restarting pod 2 of 4, migrating \\d+ partitions");
+    assertThat(progress().orElseThrow().summary())
+        .matches("restarting pod 2 of 4, migrating \\d+ partitions");
   }
 
   /** Returns the errors of all estimates as shares of the whole change, in ascending order. */

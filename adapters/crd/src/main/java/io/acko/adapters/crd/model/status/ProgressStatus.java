@@ -50,7 +50,8 @@ record ProgressStatus(
   }
 
   ChangeProgress toDomain() {
-    return new ChangeProgress(summary,
+    return new ChangeProgress(
+        summary,
         completedPods,
         currentPod,
         totalPods,

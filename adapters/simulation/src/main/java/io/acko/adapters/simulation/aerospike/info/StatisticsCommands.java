@@ -1,11 +1,11 @@
 package io.acko.adapters.simulation.aerospike.info;
 
 import io.acko.adapters.simulation.aerospike.data.NodeId;
-import java.util.List;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.server.ClusterView;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.Server;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -27,7 +27,7 @@ final class StatisticsCommands {
               "cluster_is_member",
               "cluster_duplicate_nodes",
               "cluster_clock_skew_ms",
-"cluster_clock_skew_outliers",
+              "cluster_clock_skew_outliers",
               "heartbeat_connections",
               "uptime",
               "objects",
@@ -79,8 +79,8 @@ final class StatisticsCommands {
     live.put("cluster_is_member", Boolean.toString(clusterView.isMember()));
     live.put("cluster_duplicate_nodes", ids(clusterView.duplicates()));
     long skew = server.clusterSkew().toMillis();
-live.put("cluster_clock_skew_ms", Long.toString(skew));
-live.put("cluster_clock_skew_outliers", ids(skew == 0 ? List.of() : server.clockOutliers()));
+    live.put("cluster_clock_skew_ms", Long.toString(skew));
+    live.put("cluster_clock_skew_outliers", ids(skew == 0 ? List.of() : server.clockOutliers()));
     live.put(
         "heartbeat_connections",
         Integer.toString(Math.max(0, server.connectedServers().size() - 1)));
@@ -96,9 +96,11 @@ live.put("cluster_clock_skew_outliers", ids(skew == 0 ? List.of() : server.clock
     return STATISTICS.with(live);
   }
 
-private static String ids(List<NodeId> nodes) {
-return nodes.isEmpty() ? "null" : nodes.stream().map(Object::toString).collect(Collectors.joining(","));
-}
+  private static String ids(List<NodeId> nodes) {
+    return nodes.isEmpty()
+        ? "null"
+        : nodes.stream().map(Object::toString).collect(Collectors.joining(","));
+  }
 
   private int objects() {
     return server.namespaces().stream()

@@ -165,30 +165,38 @@ public final class Server implements MigrationNode {
   @Override
   public boolean stopsWritesForClockSkew(String namespace) {
     return setting(namespace, "nsup-period") > 0 && clusterSkew().compareTo(MAX_CLOCK_SKEW) > 0;
-}
+  }
 
-/** Returns the difference between the earliest and the latest clock of the connected servers. */
-public Duration clusterSkew() {
-List<Duration> skews = sortedSkews();
-return skews.getLast().minus(skews.getFirst());
-}
+  /** Returns the difference between the earliest and the latest clock of the connected servers. */
+  public Duration clusterSkew() {
+    List<Duration> skews = sortedSkews();
+    return skews.getLast().minus(skews.getFirst());
+  }
 
-/** Returns the servers whose clocks are more than twice the median deviation away from the median clock, as in {@code skew_monitor.c}. */
-public List<NodeId> clockOutliers() {
-Duration middle = median(sortedSkews());
-Duration limit = median(sortedSkews().stream().map(one -> one.minus(middle).abs()).sorted().toList()).multipliedBy(2);
-return connectedServers().stream().filter(one -> one.skew.minus(middle).abs().compareTo(limit) > 0).map(Server::id).toList();
-}
+  /**
+   * Returns the servers whose clocks are more than twice the median deviation away from the median
+   * clock, as in {@code skew_monitor.c}.
+   */
+  public List<NodeId> clockOutliers() {
+    Duration middle = median(sortedSkews());
+    Duration limit =
+        median(sortedSkews().stream().map(one -> one.minus(middle).abs()).sorted().toList())
+            .multipliedBy(2);
+    return connectedServers().stream()
+        .filter(one -> one.skew.minus(middle).abs().compareTo(limit) > 0)
+        .map(Server::id)
+        .toList();
+  }
 
-private List<Duration> sortedSkews() {
-List<Duration> skews = connectedServers().stream().map(one -> one.skew).sorted().toList();
-return skews.isEmpty() ? List.of(skew) : skews;
-}
+  private List<Duration> sortedSkews() {
+    List<Duration> skews = connectedServers().stream().map(one -> one.skew).sorted().toList();
+    return skews.isEmpty() ? List.of(skew) : skews;
+  }
 
-private static Duration median(List<Duration> sorted) {
-Duration sum = sorted.get((sorted.size() - 1) / 2).plus(sorted.get(sorted.size() / 2));
-return Duration.ofMillis(sum.toMillis() / 2);
-}
+  private static Duration median(List<Duration> sorted) {
+    Duration sum = sorted.get((sorted.size() - 1) / 2).plus(sorted.get(sorted.size() / 2));
+    return Duration.ofMillis(sum.toMillis() / 2);
+  }
 
   @Override
   public boolean isOutOfBlocks(String namespace) {
