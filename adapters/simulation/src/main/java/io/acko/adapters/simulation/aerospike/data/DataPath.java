@@ -78,8 +78,13 @@ public final class DataPath {
       master.countWriteError();
       return new Write.Rejected(Write.FORBIDDEN);
     }
-    master.countWrite();
-    return replicate(partition, generation, copy -> copy.put(name, record));
+    Write outcome = replicate(partition, generation, copy -> copy.put(name, record));
+    if (outcome instanceof Write.Acked) {
+      master.countWrite();
+    } else {
+      master.countWriteTimeout();
+    }
+    return outcome;
   }
 
   /**
@@ -143,6 +148,11 @@ public final class DataPath {
     change.accept(partition.copyOf(master));
     boolean all = true;
     for (NodeNamespace replica : partition.places()) {
+      if (replica != master
+          && (master.node().losesLargePackets() || replica.node().losesLargePackets())) {
+        all = false;
+        continue;
+      }
       // The master acknowledges a write even if a replica has no block for it.
       if (replica != master
           && answers(replica)

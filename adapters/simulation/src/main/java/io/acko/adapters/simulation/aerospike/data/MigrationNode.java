@@ -38,4 +38,7 @@ public interface MigrationNode {
 
   /** Called when the node's partition map changes. */
   void mapChanged();
+
+  /** Returns whether large packets between this node and its peers are lost. */
+  boolean losesLargePackets();
 }

@@ -26,6 +26,7 @@ public final class NodeNamespace {
   private long deletes;
   private long writes;
   private long writeErrors;
+  private long writeTimeouts;
   private long expired;
   private long evicted;
   private long nonExpirable;
@@ -200,6 +201,15 @@ public final class NodeNamespace {
   /** Returns the client writes that this master has rejected since the process started. */
   public long writeErrors() {
     return writeErrors;
+  }
+
+  /** Returns the client writes that a replica has not acknowledged since the process started. */
+  public long writeTimeouts() {
+    return writeTimeouts;
+  }
+
+  void countWriteTimeout() {
+    writeTimeouts++;
   }
 
   void countWrite() {

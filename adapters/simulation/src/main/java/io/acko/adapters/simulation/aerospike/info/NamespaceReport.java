@@ -36,6 +36,7 @@ final class NamespaceReport {
           "client_delete_success",
           "client_write_success",
           "client_write_error",
+          "client_write_timeout",
           "index_used_bytes",
           "data_total_bytes",
           "data_used_bytes",
@@ -132,6 +133,7 @@ final class NamespaceReport {
         .set("client_delete_success", nodeNamespace.deletes())
         .set("client_write_success", nodeNamespace.writes())
         .set("client_write_error", nodeNamespace.writeErrors())
+        .set("client_write_timeout", nodeNamespace.writeTimeouts())
         .set("index_used_bytes", (long) objects.all() * StorageUsage.INDEX_ENTRY_BYTES)
         .set("data_total_bytes", room.total())
         .set("data_used_bytes", room.used())

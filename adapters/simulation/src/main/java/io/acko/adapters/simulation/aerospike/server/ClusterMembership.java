@@ -19,6 +19,7 @@ import java.util.TreeMap;
  */
 final class ClusterMembership {
   private static final long KEY_BITS = (1L << 48) - 1;
+  private static final long RETRANSMIT_MILLIS = 1_000;
 
   private final Mesh mesh;
   private final List<Server> members;
@@ -66,6 +67,11 @@ final class ClusterMembership {
   /** Starts the exchange after all members have accepted. */
   void agree() {
     if (superseded) {
+      return;
+    }
+    if (members.size() > 1 && members.stream().anyMatch(Server::losesLargePackets)) {
+      members.forEach(member -> member.clusterView().accepted());
+      mesh.after(RETRANSMIT_MILLIS, this::agree);
       return;
     }
     Map<String, List<NodeNamespace>> namespacesByName = namespacesByName();

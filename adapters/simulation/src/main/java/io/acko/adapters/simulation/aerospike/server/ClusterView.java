@@ -107,11 +107,15 @@ public final class ClusterView {
     duplicates = ids;
   }
 
-  void agreed(Map<String, Integer> sizes) {
+  void accepted() {
     member = true;
     integrity = true;
     migrateAllowed = false;
     duplicates = List.of();
+  }
+
+  void agreed(Map<String, Integer> sizes) {
+    accepted();
     namespaceSizes.clear();
     namespaceSizes.putAll(sizes);
   }

@@ -234,6 +234,15 @@ public final class Mesh {
     seek(server);
   }
 
+  /**
+   * Starts or ends the effect of a wrong MTU on a server's machine. Heartbeats still pass, but
+   * writes to replicas time out, and no new cluster with this server finishes forming (measured on
+   * server 8.1.2). The model treats every record as large, and lets running migrations continue.
+   */
+  public void loseLargePackets(Server server, boolean loses) {
+    server.loseLargePackets(loses);
+  }
+
   /** Called when a server gets a new seed. */
   public void seedAdded(Server server) {
     after(settings.timings().between(random, 100, 1_500), () -> meet(server));

@@ -29,6 +29,7 @@ public final class Server implements MigrationNode {
   private final List<NodeNamespace> namespaces = new ArrayList<>();
   private @Nullable HeartbeatGroup heartbeatGroup;
   private boolean cutOff;
+  private boolean losesLargePackets;
   private boolean open;
   private boolean ended;
   private List<String> stopWrites = List.of();
@@ -354,5 +355,14 @@ public final class Server implements MigrationNode {
   @Override
   public String toString() {
     return id.toString();
+  }
+
+  @Override
+  public boolean losesLargePackets() {
+    return losesLargePackets;
+  }
+
+  void loseLargePackets(boolean loses) {
+    losesLargePackets = loses;
   }
 }

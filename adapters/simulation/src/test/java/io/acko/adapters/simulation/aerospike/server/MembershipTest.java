@@ -212,4 +212,22 @@ class MembershipTest {
     assertThat(lab.clusterView("A2").size()).isEqualTo(3);
     assertThat(lab.clusterView("A2").key()).isNotEqualTo(key);
   }
+
+  @Test
+  void wrongMtuTimesWritesOutAndStallsTheNextCluster() {
+    lab.start("A1", "A2", "A3").settle();
+    lab.mesh().loseLargePackets(lab.server("A1"), true);
+    for (int i = 0; i < 30; i++) {
+      lab.through("A2").write("key" + i, "value", lab.now());
+    }
+    assertThat(lab.nodeNamespace("A1").writeTimeouts()).isPositive();
+    assertThat(lab.clusterView("A1").migrateAllowed()).isTrue();
+
+    lab.stop("A3").reconcileRun(60_000);
+    assertThat(lab.running()).noneMatch(server -> server.clusterView().migrateAllowed());
+
+    lab.mesh().loseLargePackets(lab.server("A1"), false);
+    lab.reconcileRun(2_000);
+    assertThat(lab.running()).allMatch(server -> server.clusterView().migrateAllowed());
+  }
 }
