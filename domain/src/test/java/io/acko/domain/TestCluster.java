@@ -821,6 +821,7 @@ public final class TestCluster {
     }
     lastResult = Optional.of(PLANNER.complete(decision, outcomes, now, cache));
     lastResult.get().status().ifPresent(this::status);
+    SafeAdvice.check(lastResult.get());
     return decision;
   }
 

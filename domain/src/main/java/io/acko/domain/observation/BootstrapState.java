@@ -1,6 +1,7 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.api.PersistedKey;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.spec.BootstrapSettings;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.BackupPhase;
@@ -156,14 +157,17 @@ public record BootstrapState(Stage stage, String reason, String message) {
       return new BootstrapState(
           Stage.FAILED,
           "BootstrapFailed",
-          "%s has failed%s. To keep the present data instead, run: kubectl annotate aerospikecluster %s -n %s %s=%s"
-              .formatted(
-                  name,
-                  detail.replaceFirst("\\.$", ""),
-                  cluster.key().name(),
-                  cluster.key().namespace(),
-                  SKIP,
-                  cluster.uid().text()));
+          name
+              + " has failed"
+              + detail.replaceFirst("\\.$", "")
+              + LastResort.offer(
+                  "to keep the present data, run: kubectl annotate aerospikecluster %s -n %s %s=%s"
+                      .formatted(
+                          cluster.key().name(),
+                          cluster.key().namespace(),
+                          SKIP,
+                          cluster.uid().text()),
+                  "the cluster becomes Ready without the records that were not restored"));
     }
     // The restore is still retried. It is reported as failed anyway, because the cluster has no
     // data and the user most likely has to act.

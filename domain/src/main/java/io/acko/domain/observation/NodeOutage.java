@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
@@ -16,6 +17,9 @@ import java.util.TreeMap;
  * @param pvcs the PVCs that keep the pod Pending; empty if the pod is scheduled
  */
 public record NodeOutage(ObservedPod pod, KubernetesNodeHealth node, List<String> pvcs) {
+  private static final String TWO_WRITERS =
+      "what the pod holds outside a PVC is lost, and if the old server still runs, two servers can write to one volume and damage it";
+
   public NodeOutage {
     pvcs = List.copyOf(pvcs);
   }
@@ -73,19 +77,27 @@ public record NodeOutage(ObservedPod pod, KubernetesNodeHealth node, List<String
   private String action(ObservedCluster observed, boolean hasCopiesElsewhere) {
     String namespace = observed.resource().key().namespace();
     if (!pvcs.isEmpty()) {
-      String when =
-          hasCopiesElsewhere ? "if it cannot return" : "only to give up the records on it";
-      return "restore the node or, %s, run: kubectl delete -n %s pvc/%s pod/%s"
-          .formatted(when, namespace, String.join(" pvc/", pvcs), pod.name());
+      return "restore the node"
+          + LastResort.offer(
+              "if the node cannot return, run: kubectl delete -n %s pvc/%s pod/%s"
+                  .formatted(namespace, String.join(" pvc/", pvcs), pod.name()),
+              hasCopiesElsewhere
+                  ? "the pod starts empty, and the other pods must copy its records to it"
+                  : LastResort.LOSES_ONLY_COPIES);
     }
     String force = "kubectl delete -n " + namespace + " pod " + pod.name() + " --force";
     return switch (node.state()) {
       case READY, NOT_READY -> "repair the node, or drain it to move the pod";
       case UNREACHABLE ->
           node.outOfService()
-              ? "if Kubernetes does not remove the pod, run: " + force
-              : "restore the node; only if it cannot return, shut it down and run: kubectl taint node %s %s=nodeshutdown:NoExecute"
-                  .formatted(node.name(), KubernetesNodeHealth.OUT_OF_SERVICE);
+              ? "wait until Kubernetes has removed the pod"
+                  + LastResort.offer(
+                      "if Kubernetes does not remove the pod, run: " + force, TWO_WRITERS)
+              : "restore the node"
+                  + LastResort.offer(
+                      "only if the node cannot return, shut it down and run: kubectl taint node %s %s=nodeshutdown:NoExecute"
+                          .formatted(node.name(), KubernetesNodeHealth.OUT_OF_SERVICE),
+                      TWO_WRITERS);
       case DELETED ->
           "make sure that the machine is shut down, because Kubernetes removes the pod and starts a new one";
     };

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Everything that one reconcile has observed of a cluster. */
@@ -315,5 +316,18 @@ public record ObservedCluster(
    */
   public Optional<ObjectKind> unservedNetworkPolicy() {
     return spec().networking().policyKind().filter(kubernetes.unserved()::contains);
+  }
+
+  /**
+   * Groups these pods by their cluster key for a message, such as "a, b | c". A pod with an unknown
+   * key is left out.
+   */
+  public String describeClusters(List<String> pods) {
+    return pods.stream()
+        .flatMap(pod -> clusterKey(pod).known().stream())
+        .distinct()
+        .map(
+            key -> String.join(", ", pods.stream().filter(pod -> clusterKey(pod).is(key)).toList()))
+        .collect(Collectors.joining(" | "));
   }
 }

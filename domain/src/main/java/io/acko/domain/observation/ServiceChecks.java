@@ -15,6 +15,7 @@ import static io.acko.domain.observation.ServiceStatistic.UDF_ERRORS;
 import static io.acko.domain.observation.ServiceStatistic.WRITES;
 import static io.acko.domain.observation.ServiceStatistic.WRITE_ERRORS;
 import static io.acko.domain.observation.ServiceStatistic.WRITE_QUEUE;
+import static io.acko.domain.observation.ServiceStatistic.WRITE_TIMEOUTS;
 
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.RunningConfig;
@@ -53,6 +54,17 @@ final class ServiceChecks {
    * collisions on a key, and clients repeat those requests.
    */
   private static final int MIN_BUSY_KEYS = 100;
+
+  /**
+   * The fewest new write timeouts that are reported. The number is low, because a client that waits
+   * for each write can cause only about one timeout per second.
+   */
+  private static final int MIN_TIMEOUTS = 10;
+
+  /**
+   * The lowest share of the writes that must have timed out. Any busy cluster has some timeouts.
+   */
+  private static final int MIN_TIMEOUT_PERCENT = 5;
 
   private static final int MAX_SETS = 4095;
   private static final int MAX_NAMED_SETS = 3;
@@ -114,6 +126,7 @@ final class ServiceChecks {
     ttls(state);
     evictions(state.storage());
     requestLimits();
+    writeTimeouts();
     return faults;
   }
 
@@ -352,6 +365,20 @@ final class ServiceChecks {
     Duration period =
         Duration.ofSeconds(Math.min(config.limit(section, "nsup-period"), Integer.MAX_VALUE));
     hold(Reason.RECORDS_EVICTED, rise(EVICTED) > 0, figure, remedy, HOLD.plus(period));
+  }
+
+  private void writeTimeouts() {
+    if (value(WRITE_TIMEOUTS) == 0) {
+      return;
+    }
+    long timeouts = rise(WRITE_TIMEOUTS);
+    boolean many =
+        timeouts >= MIN_TIMEOUTS
+            && 100 * timeouts >= MIN_TIMEOUT_PERCENT * (timeouts + rise(WRITES));
+    hold(
+        Reason.WRITES_TIME_OUT,
+        many && !changesMembers,
+        value(WRITE_TIMEOUTS) + " writes have timed out since the server started");
   }
 
   private void requestLimits() {

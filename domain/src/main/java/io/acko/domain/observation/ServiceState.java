@@ -23,6 +23,7 @@ import java.util.TreeMap;
  *
  * @param readings the last response of each pod
  * @param isSteady whether all pods were ready and formed a stable cluster
+ * @param formingSince since when each pod has been trying to form a cluster with the others
  * @param at when the nodes had answered
  */
 public record ServiceState(
@@ -30,6 +31,7 @@ public record ServiceState(
     SortedMap<String, AerospikeNodeInfo> readings,
     boolean isSteady,
     RecentInserts inserts,
+    SortedMap<String, Instant> formingSince,
     Instant at) {
   /** The state before the first reading. */
   public static final ServiceState NONE =
@@ -38,11 +40,13 @@ public record ServiceState(
           Collections.emptySortedMap(),
           /* isSteady= */ false,
           RecentInserts.NONE,
+          Collections.emptySortedMap(),
           Instant.EPOCH);
 
   public ServiceState {
     faults = List.copyOf(faults);
     readings = ImmutableSortedMap.copyOf(readings);
+    formingSince = ImmutableSortedMap.copyOf(formingSince);
   }
 
   /**
@@ -72,7 +76,42 @@ public record ServiceState(
     }
     // The record counts are inexact while nodes come and go.
     RecentInserts added = steady ? inserts.after(read.values(), now) : inserts;
-    return new ServiceState(found, read, steady, added, now);
+    return new ServiceState(found, read, steady, added, forming(observed, now), now);
+  }
+
+  private SortedMap<String, Instant> forming(ObservedCluster observed, Instant now) {
+    SortedMap<String, AerospikeNodeInfo> nodes = new TreeMap<>();
+    observed.pods().stream()
+        .filter(pod -> !pod.terminating())
+        .forEach(
+            pod ->
+                observed.node(pod.name()).known().ifPresent(node -> nodes.put(pod.name(), node)));
+
+    SortedMap<String, Instant> since = new TreeMap<>();
+    nodes.forEach(
+        (pod, node) -> {
+          if (isForming(node, nodes.size())) {
+            // A new cluster key shows that the previous attempt has ended between the readings.
+            AerospikeNodeInfo last = readings.getOrDefault(pod, node);
+            boolean sameAttempt = last.membership().key().equals(node.membership().key());
+            since.put(pod, sameAttempt ? formingSince.getOrDefault(pod, now) : now);
+          }
+        });
+    return since;
+  }
+
+  /**
+   * Returns whether a server has not rebalanced, or its cluster has no majority of the responding
+   * servers. A server does not count if min-cluster-size or a duplicate node ID keeps it out.
+   */
+  private static boolean isForming(AerospikeNodeInfo node, int responding) {
+    ObservedMembership membership = node.membership();
+    if (node.minClusterSize().orElse(1) > responding
+        || membership.duplicateIds().map(ObservedMembership.NO_DUPLICATES::equals).is(false)) {
+      return false;
+    }
+    return node.migrations().allowed().is(false)
+        || membership.size().map(size -> 2 * size <= responding).is(true);
   }
 
   /** Returns a fault of a namespace on a pod. */

@@ -18,6 +18,9 @@ public enum ServiceStatistic {
       "client_write_error batch_sub_write_error from_proxy_write_error ops_sub_write_error client_udf_error batch_sub_udf_error"),
   /** The write errors whose cause has a counter of its own. */
   EXPLAINED_WRITE_ERRORS("fail_generation fail_key_busy fail_record_too_big fail_xdr_forbidden"),
+  /** The writes and UDF calls that have reached their deadline on the server. */
+  WRITE_TIMEOUTS(
+      "client_write_timeout batch_sub_write_timeout client_udf_timeout batch_sub_udf_timeout"),
   UDF_ERRORS("client_udf_error batch_sub_udf_error"),
   KEY_BUSY("fail_key_busy"),
   RECORD_TOO_BIG("fail_record_too_big"),

@@ -1,5 +1,6 @@
 package io.acko.domain.status;
 
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.json.ApiEnum;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -73,7 +74,7 @@ public record Headline(State state, List<Problem> shown, String message, String 
         failed ? State.FAILED : State.DEGRADED,
         shown,
         shown.stream()
-            .map(problem -> problem.message() + lossTime(problem, status))
+            .map(problem -> LastResort.omit(problem.message()) + lossTime(problem, status))
             .collect(Collectors.joining(". ")),
         data(status));
   }
@@ -120,9 +121,9 @@ public record Headline(State state, List<Problem> shown, String message, String 
         : message + "; see acko status";
   }
 
-  /** Returns what the user should do; empty if no action is needed. */
+  /** Returns what the user can safely do; empty if no action is needed. */
   public Optional<String> action() {
-    return shown.stream().findFirst().map(Problem::action);
+    return shown.stream().findFirst().map(Problem::action).map(LastResort::omit);
   }
 
   /** Returns the message and the action in one line. */
@@ -148,6 +149,14 @@ public record Headline(State state, List<Problem> shown, String message, String 
       }
     }
     return others;
+  }
+
+  /** Returns the last resorts of all problems, each of them once. */
+  public static List<LastResort> lastResorts(ClusterStatus status) {
+    return status.problems().stream()
+        .flatMap(problem -> problem.lastResorts().stream())
+        .distinct()
+        .toList();
   }
 
   private boolean covers(Problem problem) {

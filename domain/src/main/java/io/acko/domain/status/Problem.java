@@ -1,17 +1,21 @@
 package io.acko.domain.status;
 
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.json.ApiEnum;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Something that is wrong with a cluster, or that a change waits for.
  *
  * @param subject the name of the pod, namespace or object; empty for the whole cluster
  * @param message what was observed. It is for people, and no decision reads it
- * @param action the one thing to do about it
+ * @param action the one thing to do about it, which is safe. The message and the action can each be
+ *     followed by a {@link LastResort}
  */
 public record Problem(
     Reason reason, Severity severity, String subject, String message, String action) {
@@ -98,23 +102,34 @@ public record Problem(
         && needsPerson() == other.needsPerson();
   }
 
+  /** Returns the ways out that the message and the action offer besides the safe action. */
+  public List<LastResort> lastResorts() {
+    return LastResort.in(message + action);
+  }
+
   /**
-   * Joins the messages into one text. Messages with the same action are grouped, and the action
-   * follows each group once.
+   * Returns the message and the action of the most urgent problem, followed by only the subjects of
+   * the other problems. The text is empty if there is no problem.
    */
   public static String describe(List<Problem> problems) {
-    return problems.stream()
-        .map(Problem::action)
-        .distinct()
-        .map(
-            action ->
-                problems.stream()
-                        .filter(problem -> problem.action.equals(action))
-                        .map(Problem::message)
-                        .distinct()
-                        .collect(Collectors.joining("; "))
-                    + "; "
-                    + action)
-        .collect(Collectors.joining(" | "));
+    if (problems.isEmpty()) {
+      return "";
+    }
+    Problem first = Collections.min(problems, BY_URGENCY);
+    String others =
+        problems.stream()
+            .filter(problem -> !problem.equals(first))
+            .flatMap(
+                problem ->
+                    problem.subject.isEmpty()
+                        ? Stream.of(problem.reason.text())
+                        : problem.subjects().stream())
+            .filter(subject -> !first.subjects().contains(subject))
+            .distinct()
+            .collect(Collectors.joining(", "));
+    return first.message
+        + "; "
+        + first.action
+        + (others.isEmpty() ? "" : " (also see acko status about " + others + ")");
   }
 }

@@ -1,6 +1,7 @@
 package io.acko.domain.status;
 
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.json.ApiEnum;
 import java.util.Optional;
 
@@ -11,7 +12,8 @@ import java.util.Optional;
  *
  * <p>The arguments of each constant are its name in the API, its category, what it means, and what
  * the user should do. A pod failure that is also a {@link FailureReason} takes its texts from
- * there.
+ * there. An optional fifth argument documents each {@link LastResort} that a problem offers only in
+ * some situations.
  */
 public enum Reason implements ApiEnum {
   RECORDS_MAY_BE_LOST(
@@ -33,7 +35,13 @@ public enum Reason implements ApiEnum {
       "ClusterIncomplete",
       Category.DATA_UNAVAILABLE,
       "the servers refuse all clients, because fewer of them have joined than min-cluster-size requires; this protects the records on the missing pods",
-      "bring the missing pods back, or set spec.aerospikeConfig.service.min-cluster-size to 1 and accept that updates can destroy their records"),
+      "bring the missing pods back",
+      LastResort.offer(
+              "if a volume is permanently lost, delete its PVC and its pod",
+              LastResort.LOSES_ONLY_COPIES)
+          + LastResort.offer(
+              "set spec.aerospikeConfig.service.min-cluster-size to 1",
+              "the records of the missing pods read as absent or outdated, and an update of such a record loses data. The protection stays off until you remove the setting")),
   RECORDS_UNAVAILABLE(
       "RecordsUnavailable",
       Category.DATA_UNAVAILABLE,
@@ -108,12 +116,26 @@ public enum Reason implements ApiEnum {
       "BootstrapFailed",
       Category.BOOTSTRAP,
       "the restore of spec.bootstrap has failed, so the cluster may lack its data",
-      "fix the cause in the message and retry the AerospikeRestore if its phase is Failed, or keep the present data with the annotation acko.io/skip-bootstrap"),
+      "fix the cause in the message and retry the AerospikeRestore if its phase is Failed",
+      LastResort.offer(
+          "keep the present data with the annotation acko.io/skip-bootstrap",
+          "the cluster becomes Ready without the records that were not restored")),
+  CLUSTER_NOT_FORMING(
+      "ClusterNotForming",
+      Category.OTHER,
+      "servers respond to the operator, but do not finish forming one cluster, so client requests can fail",
+      "check the network between the pods: the MTU, DNS, and NetworkPolicies for the fabric and heartbeat ports; do not delete a pod"),
   KUBERNETES_NODE_DOWN(
       "KubernetesNodeDown",
       Category.NODE,
       "a pod or its volume is on a Kubernetes node that is not Ready",
-      "restore the Kubernetes node, or follow the command in the message"),
+      "restore the Kubernetes node",
+      LastResort.offer(
+              "if the Kubernetes node cannot return, shut it down and give it the out-of-service taint",
+              "if the old server still runs, two servers can write to one volume and damage it")
+          + LastResort.offer(
+              "if a volume is permanently lost, delete its PVC and its pod",
+              LastResort.LOSES_ONLY_COPIES)),
   RESTART_FAILED(
       "RestartFailed",
       Category.BLOCKED,
@@ -123,27 +145,37 @@ public enum Reason implements ApiEnum {
       "LastReplica",
       Category.BLOCKED,
       "some data would lose its last replica, or updates could be lost while the only replica is down",
-      "raise the replication-factor, or accept the loss with the command in the message, which sets acko.io/allow-data-loss"),
+      "raise the replication-factor, or revert the change",
+      consent("the records or updates that the message names can be lost")),
   CAPACITY_THRESHOLD(
       "CapacityThreshold",
       Category.BLOCKED,
       "the Aerospike nodes would evict records that have a TTL. Either they reach an eviction threshold while the pod is away, or an earlier record eviction is repeated when the pod starts",
-      "follow the message, or list the namespace in spec.lifecycle.cacheNamespaces"),
+      "follow the message"
+          + LastResort.offer(
+              "if the Aerospike namespace is a cache, list it in spec.lifecycle.cacheNamespaces",
+              "the operator no longer protects its records in any change or drain"),
+      consent("the evicted records are lost")),
   TOO_MANY_NODES_LOST(
       "TooManyNodesLost",
       Category.BLOCKED,
       "the number of lost Aerospike nodes has reached the replication factor",
-      "restore the lost nodes with their storage, or accept the loss with the command in the message, which sets acko.io/allow-data-loss"),
+      "restore the lost nodes with their storage",
+      consent(LastResort.LOSES_ONLY_COPIES)),
   UNREADY_POD_MAY_HOLD_DATA(
       "UnreadyPodMayHoldData",
       Category.BLOCKED,
       "an unready pod that is to be removed may hold the last replica of some data",
-      "repair the pod, or accept its loss with spec.rackConfig.maxIgnorablePods"),
+      "repair the pod",
+      LastResort.offer(
+          "continue without a failed pod by raising spec.rackConfig.maxIgnorablePods",
+          LastResort.LOSES_ONLY_COPIES)),
   ISOLATED_NODE_HAS_DATA(
       "IsolatedNodeHasData",
       Category.BLOCKED,
       "the Aerospike node to restart is isolated or does not respond, and may hold the only replica of some data",
-      "repair the network or DNS so that it rejoins, or accept the loss with the command in the message, which sets acko.io/allow-data-loss"),
+      "repair the network or DNS so that it rejoins",
+      consent(LastResort.LOSES_ONLY_COPIES)),
   NETWORK_POLICY_MISSING(
       "NetworkPolicyMissing",
       Category.BLOCKED,
@@ -158,17 +190,27 @@ public enum Reason implements ApiEnum {
       "VolumeOnLostNode",
       Category.BLOCKED,
       "a lost pod has a volume that its old server may still write to, or that the operator may not delete",
-      "restore the Kubernetes node, or follow the command in the message once the node is shut down"),
+      "restore the Kubernetes node",
+      LastResort.offer(
+              "if the Kubernetes node cannot return, shut it down and give it the out-of-service taint",
+              "if the old server still runs, two servers can write to one volume and damage it")
+          + LastResort.offer(
+              "if a volume is permanently lost, delete its PVC and its pod",
+              LastResort.LOSES_ONLY_COPIES)),
   REFILL_REFUSED(
       "RefillRefused",
       Category.BLOCKED,
       "the server of a pod cannot start, but the operator does not empty the pod's storage, because the other pods may not hold every record",
-      "follow the message, or cancel the refill by removing spec.operations"),
+      "follow the message, or cancel the refill by removing spec.operations",
+      LastResort.offer(
+          "if a volume is permanently lost, delete its PVC and its pod",
+          LastResort.LOSES_ONLY_COPIES)),
   RECORDS_ON_LOST_NODE(
       "RecordsOnLostNode",
       Category.BLOCKED,
       "a lost pod may hold the only replica of some records",
-      "restore the Kubernetes node, or accept the loss with the command in the message"),
+      "restore the Kubernetes node",
+      consent(LastResort.LOSES_ONLY_COPIES)),
 
   RESTART_INEFFECTIVE(
       "RestartIneffective",
@@ -179,22 +221,30 @@ public enum Reason implements ApiEnum {
       "EphemeralData",
       Category.BLOCKED,
       "the pod's ephemeral storage may hold data that a restart would lose",
-      "back the data up, then delete the pod manually"),
+      "back the data up"
+          + LastResort.offer(
+              "after the backup, delete the pod manually",
+              "the data on the pod's ephemeral storage is lost")),
   REPLICAS_INCOMPLETE(
       "ReplicasIncomplete",
       Category.BLOCKED,
       "an Aerospike node ran out of free blocks and may lack some writes, and the pod that has those writes would be emptied or removed",
-      "if deleted records have returned after a crash, delete those records again; whatever the cause, you have three options: restart all pods once without a refill, repeat the missing writes, or accept the loss with the command in the message"),
+      "if deleted records have returned after a crash, delete those records again; whatever the cause, you can restart all pods once without a refill, or repeat the missing writes",
+      consent("the writes that only this pod has are lost")),
   DATA_NOT_PERSISTED(
       "DataNotPersisted",
       Category.BLOCKED,
       "hibernation would lose a namespace whose data is not on a PVC, is on PVCs that are being deleted, or has cold-start-empty",
-      "cancel the hibernation, or accept the loss with the command in the message, which sets acko.io/allow-data-loss"),
+      "cancel the hibernation",
+      consent("the records that are not on a remaining PVC are lost")),
   METADATA_NOT_PERSISTED(
       "MetadataNotPersisted",
       Category.BLOCKED,
       "hibernation would lose index definitions and UDFs, because pods with an older template do not store them on a PVC",
-      "unset spec.lifecycle.hibernated, run acko restart and hibernate again, or set spec.validationPolicy.skipWorkDirValidate to accept the loss"),
+      "unset spec.lifecycle.hibernated, run acko restart and hibernate again",
+      LastResort.offer(
+          "set spec.validationPolicy.skipWorkDirValidate: true",
+          "the index definitions and UDFs are lost")),
   INSUFFICIENT_NODES(
       "InsufficientNodes",
       Category.BLOCKED,
@@ -209,7 +259,8 @@ public enum Reason implements ApiEnum {
       "SpecWouldLoseData",
       Category.BLOCKED,
       "the spec is not applied because it would lose the data of a namespace",
-      "restore the namespace, its storage and its replication factor, or accept the loss with the command in the message, which sets acko.io/allow-data-loss"),
+      "restore the namespace, its storage and its replication factor",
+      consent("the records that the message names are lost")),
   WAITING_FOR_VOLUME_EXPANSION(
       "WaitingForVolumeExpansion",
       Category.WAITING,
@@ -229,27 +280,35 @@ public enum Reason implements ApiEnum {
       "StalePVC",
       Category.BLOCKED,
       "a new pod would start on a PVC that an earlier pod left behind",
-      "delete the PVC, or allow its reuse with the annotation acko.io/reuse-pvcs"),
+      "check whether you still need the data on the PVC, and then choose one of the ways out",
+      LastResort.offer("delete the PVC", "its old data is discarded")
+          + LastResort.offer(
+              "allow its reuse with the annotation acko.io/reuse-pvcs",
+              "deleted records can return")),
   CHANGE_UNSCHEDULABLE(
       "ChangeUnschedulable",
       Category.BLOCKED,
       "the spec is not applied, because a restarted pod could not be scheduled with it",
-      "correct or revert the change, or add the Kubernetes node or the quota that it needs; to apply it without this check, set spec.lifecycle.preflight to false"),
+      "correct or revert the change, or add the Kubernetes node or the quota that it needs"
+          + LastResort.SKIP_PREFLIGHT.text()),
   SUCCESSOR_CANNOT_START(
       "SuccessorCannotStart",
       Category.BLOCKED,
       "a running pod is not restarted, because the API server would refuse its replacement or no Kubernetes node could run it",
-      "correct the cause that the message names; set spec.lifecycle.preflight to false only if you know that the replacement can start; if it cannot, the pod stays down"),
+      "correct the cause that the message names" + LastResort.SKIP_PREFLIGHT.text()),
   PREFLIGHT_HAS_NO_ROOM(
       "PreflightHasNoRoom",
       Category.BLOCKED,
       "the spec is not applied, because the Kubernetes nodes or a ResourceQuota have no room for the pod that tests it",
-      "make room for one small pod, and the change continues; if you set spec.lifecycle.preflight to false instead, the change is applied untested, and a pod is stopped even if it could not start again"),
+      "make room for one small pod, and the change continues" + LastResort.SKIP_PREFLIGHT.text()),
   NO_ELIGIBLE_NODE(
       "NoEligibleNode",
       Category.BLOCKED,
       "a pod must leave a blocked Kubernetes node, but no other node can run it",
-      "fix the cause in the message, or remove the node from spec.k8sNodeBlockList; if an autoscaler would add a node, set spec.lifecycle.preflight to false"),
+      "fix the cause in the message, or remove the node from spec.k8sNodeBlockList"
+          + LastResort.offer(
+              "if an autoscaler would add a node, set spec.lifecycle.preflight to false",
+              LastResort.SKIP_PREFLIGHT.cost())),
   TEMPLATE_UNAVAILABLE(
       "TemplateUnavailable",
       Category.BLOCKED,
@@ -269,7 +328,9 @@ public enum Reason implements ApiEnum {
       "NodeHistoryUnknown",
       Category.BLOCKED,
       "the operator has never observed the complete cluster, so it does not know whether Aerospike nodes were lost earlier",
-      "bring all Aerospike nodes up once, or delete the failed pod manually"),
+      "bring all Aerospike nodes up once",
+      LastResort.offer(
+          "delete the failed pod manually", "the pod may hold the last replica of some records")),
   REJECTED_BY_AEROSPIKE(FailureReason.REJECTED_BY_AEROSPIKE, Category.POD),
   OOM_KILLED(FailureReason.OOM_KILLED, Category.POD),
   IMAGE_PULL_FAILED(FailureReason.IMAGE_PULL_FAILED, Category.POD),
@@ -343,7 +404,10 @@ public enum Reason implements ApiEnum {
       "DiskFailed",
       Category.POD,
       "the server aborted because it cannot read or write a file or device",
-      "check the disk and the kernel log of the Kubernetes node; deleting the pod's PVC and then the pod replaces the volume, but loses the records that no other pod has"),
+      "check the disk and the kernel log of the Kubernetes node"
+          + LastResort.offer(
+              "replace the volume by deleting the pod's PVC and then the pod",
+              LastResort.LOSES_ONLY_COPIES)),
   OPEN_FILE_LIMIT_TOO_LOW(
       "OpenFileLimitTooLow",
       Category.POD,
@@ -398,7 +462,10 @@ public enum Reason implements ApiEnum {
       "PdbDenied",
       Category.OTHER,
       "an admission policy has denied the PDB that blocks pod evictions. The operator needs this PDB for every restart and during migrations",
-      "have this PDB exempted from the policy, which is the safe option, and then set the annotation acko.io/force-reconcile=true; or set spec.disablePDB to true, but then nothing makes a drain wait, and two drains in a row can lose records"),
+      "have this PDB exempted from the policy, and then set the annotation acko.io/force-reconcile=true"
+          + LastResort.offer(
+              "set spec.disablePDB to true",
+              "nothing makes a drain wait, and two drains in a row can lose records")),
   SEVERAL_PDBS(
       "SeveralPdbs",
       Category.OTHER,
@@ -408,7 +475,10 @@ public enum Reason implements ApiEnum {
       "MigrationsHeldTooLong",
       Category.OTHER,
       "a pod has been away for more than 15 minutes, and the other nodes have no room to copy its records, so some records lack a replica",
-      "bring the pod back, or add a pod so that the copy fits; the status also says whether a lost volume can be replaced"),
+      "bring the pod back, or add a pod so that the copy fits",
+      LastResort.offer(
+          "if a volume is permanently lost, delete its PVC and its pod",
+          LastResort.LOSES_ONLY_COPIES)),
   DISRUPTION_OVERDUE(
       "DisruptionOverdue",
       Category.OTHER,
@@ -443,7 +513,10 @@ public enum Reason implements ApiEnum {
       "RecordsEvicted",
       Category.SERVICE,
       "a namespace that is not in spec.lifecycle.cacheNamespaces has dropped records before their TTL ended",
-      "raise the threshold with spec.enableDynamicConfigUpdate, or, if the namespace is a cache, list it in spec.lifecycle.cacheNamespaces"),
+      "raise the threshold with spec.enableDynamicConfigUpdate"
+          + LastResort.offer(
+              "if the Aerospike namespace is a cache, list it in spec.lifecycle.cacheNamespaces",
+              "the operator no longer protects its records in any change or drain")),
   DEVICE_READ_ERRORS(
       "DeviceReadErrors",
       Category.SERVICE,
@@ -479,6 +552,11 @@ public enum Reason implements ApiEnum {
       Category.SERVICE,
       "more requests wait for one record than transaction-pending-limit allows",
       "raise transaction-pending-limit"),
+  WRITES_TIME_OUT(
+      "WritesTimeOut",
+      Category.SERVICE,
+      "many writes time out on a server although the cluster is stable, usually because a replica does not acknowledge them in time",
+      "check the network between the pods, including its MTU, and then their CPU and disks; do not restart pods until you know the cause"),
   SET_LIMIT(
       "SetLimit",
       Category.SERVICE,
@@ -578,7 +656,10 @@ public enum Reason implements ApiEnum {
       "PodUpToDate",
       Category.WAITING,
       "the pod already matches the spec, so a replacement would be identical",
-      "correct the spec, or delete the pod manually"),
+      "correct the spec"
+          + LastResort.offer(
+              "delete the pod manually",
+              "this loses the records that only this pod holds outside a PVC")),
   POD_HEALTHY(
       "PodHealthy",
       Category.WAITING,
@@ -588,7 +669,10 @@ public enum Reason implements ApiEnum {
       "PodStateUnknown",
       Category.WAITING,
       "it is unknown whether Aerospike is running in the pod, for example because its Kubernetes node is down",
-      "restore the Kubernetes node, or delete the pod once you are sure that Aerospike has stopped"),
+      "restore the Kubernetes node"
+          + LastResort.offer(
+              "delete the pod once you are sure that Aerospike has stopped",
+              "if the old server still runs, two servers can write to one volume and damage it")),
   WAITING_FOR_LOST_NODE(
       "WaitingForLostNode",
       Category.WAITING,
@@ -598,7 +682,13 @@ public enum Reason implements ApiEnum {
       "PodNotReady",
       Category.WAITING,
       "another pod is not ready or is terminating",
-      "repair the pod named in the message"),
+      "repair the pod named in the message",
+      LastResort.offer(
+              "continue without a failed pod by raising spec.rackConfig.maxIgnorablePods",
+              LastResort.LOSES_ONLY_COPIES)
+          + LastResort.offer(
+              "if a server hangs, delete its pod",
+              "this loses the records that only this pod holds outside a PVC")),
   POD_TERMINATING(
       "PodTerminating",
       Category.WAITING,
@@ -683,7 +773,7 @@ public enum Reason implements ApiEnum {
       "SuccessorUnknown",
       Category.WAITING,
       "a running pod is not restarted, because the operator could not find out whether its replacement would start",
-      "wait, or correct the error that the message names; to restart the pod without this check, set spec.lifecycle.preflight to false"),
+      "wait, or correct the error that the message names" + LastResort.SKIP_PREFLIGHT.text()),
   AWAITING_STABLE_CLUSTER(
       "AwaitingStableCluster",
       Category.WAITING,
@@ -718,12 +808,16 @@ public enum Reason implements ApiEnum {
       "Resuming",
       Category.WAITING,
       "the pods are starting after hibernation and waiting for each other",
-      "wait; the message names any pod that does not return"),
+      "wait; the message names any pod that does not return",
+      consent(LastResort.LOSES_ONLY_COPIES)),
   REPLICATION_FACTOR_UNKNOWN(
       "ReplicationFactorUnknown",
       Category.WAITING,
       "the replication factor is changing, and its value on a running Aerospike node is unknown",
-      "repair the Aerospike node named in the message"),
+      "repair the Aerospike node named in the message",
+      LastResort.offer(
+          "if a server hangs, delete its pod",
+          "this loses the records that only this pod holds outside a PVC")),
   RUNTIME_CONFIG_UNKNOWN(
       "RuntimeConfigUnknown",
       Category.WAITING,
@@ -748,12 +842,16 @@ public enum Reason implements ApiEnum {
       "BackupInProgress",
       Category.EXPECTED_WAIT,
       "a planned restart, a scale-down or hibernation waits for a running backup or restore, at most until the deadline of its Job",
-      "wait, or delete the AerospikeBackup or AerospikeRestore to continue now"),
+      "wait until it has finished"
+          + LastResort.offer(
+              "delete the AerospikeBackup or AerospikeRestore to continue now",
+              "the backup or restore stays incomplete")),
   EVICTION_WOULD_LOSE_DATA(
       "EvictionWouldLoseData",
       Category.EXPECTED_WAIT,
       "it is not safe to drain a Kubernetes node, because the eviction of a pod could lose acknowledged writes or make the Aerospike nodes reject new ones; the operator uses the PDB to make such a drain wait",
-      "follow the message before you drain a Kubernetes node"),
+      "follow the message before you drain a Kubernetes node",
+      consent("the next eviction of a pod can lose the records or updates that the message names")),
   CONFIRMING_STABILITY(
       "ConfirmingStability",
       Category.PROGRESS,
@@ -798,7 +896,7 @@ public enum Reason implements ApiEnum {
       "PlannedChange",
       Category.PLANNED,
       "pods are being restarted, evicted, added or removed as planned, and the cluster is not stable yet",
-      "no action needed; do not delete another pod meanwhile"),
+      "do not delete another pod until the cluster is stable"),
   MIGRATIONS_HELD(
       "MigrationsHeld",
       Category.PLANNED,
@@ -834,16 +932,27 @@ public enum Reason implements ApiEnum {
   private final Category category;
   private final String meaning;
   private final String action;
+  private final String lastResorts;
 
   Reason(FailureReason failure, Category category) {
     this(failure.text(), category, failure.meaning(), failure.advice());
   }
 
   Reason(String text, Category category, String meaning, String action) {
+    this(text, category, meaning, action, "");
+  }
+
+  Reason(String text, Category category, String meaning, String action, String lastResorts) {
     this.text = text;
     this.category = category;
     this.meaning = meaning;
     this.action = action;
+    this.lastResorts = lastResorts;
+  }
+
+  private static String consent(String cost) {
+    return LastResort.offer(
+        "set acko.io/allow-data-loss with the command that acko status shows", cost);
   }
 
   /** Returns the name used in the Kubernetes API. */
@@ -864,6 +973,11 @@ public enum Reason implements ApiEnum {
   /** Returns what to do, unless a problem has more precise advice. */
   public String action() {
     return action;
+  }
+
+  /** Returns the action and all last resorts, for the documentation of this reason. */
+  public String advice() {
+    return action + lastResorts;
   }
 
   /** Parses a reason; empty for a reason that only another operator version knows. */

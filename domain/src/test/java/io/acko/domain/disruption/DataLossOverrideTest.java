@@ -88,8 +88,8 @@ class DataLossOverrideTest {
     assertThat(consent("test@1a").failures(risks, _ -> Loss.RECORDS))
         .singleElement()
         .asString()
-        .startsWith("second risk; to accept the data loss")
-        .endsWith("=other,test@1a");
+        .startsWith("second risk [Last resort: to accept the data loss")
+        .contains("=other,test@1a; cost: in namespace other");
     assertThat(consent("other, test@1a").failures(risks, _ -> Loss.RECORDS)).isEmpty();
   }
 

@@ -140,7 +140,7 @@ class SmallClusterTest {
     ClusterSpec first = TestCluster.spec(1);
     TestCluster cluster = running(first).withSpec(TestCluster.changed(first));
     String command = blockers(cluster, RESTART);
-    cluster.annotate(DataLossOverride.ANNOTATION, command.substring(command.lastIndexOf('=') + 1));
+    cluster.acceptOffer(command);
     assertThat(blockers(cluster, RESTART)).isEmpty();
 
     TestCluster completed = cluster.copy();

@@ -271,7 +271,7 @@ class StopWritesCheckTest {
   void fullNodeThatStallsMigrationsRestartsWithoutItsRefill() {
     TestCluster cluster =
         running(REFILL, OUT_OF_BLOCKS)
-            .accept(new Loss(List.of(":refill", ":unreplicated")), "test");
+            .accept(new Loss(List.of(":refill", ":unreplicated"), ""), "test");
 
     assertThat(refilled(cluster)).containsExactly("test");
     assertThat(refilled(migrating(cluster).later(Duration.ofSeconds(30)))).isEmpty();

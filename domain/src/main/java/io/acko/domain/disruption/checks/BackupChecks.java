@@ -79,7 +79,7 @@ public final class BackupChecks {
             .truncatedTo(ChronoUnit.SECONDS);
     return status.phase() == BackupPhase.RUNNING && now.isBefore(deadline)
         ? Stream.of(
-            "%s %s is running, until %s at the latest; delete it to continue now"
+            "%s %s is running, until %s at the latest"
                 .formatted(
                     resource.metadata().key().kind().kind(), resource.metadata().name(), deadline))
         : Stream.empty();

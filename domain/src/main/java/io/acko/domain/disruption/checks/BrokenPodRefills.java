@@ -5,6 +5,7 @@ import io.acko.domain.disruption.facts.EphemeralStorage;
 import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.status.RefillPlan;
@@ -41,8 +42,13 @@ public final class BrokenPodRefills {
       if (!PlannedRefills.isReplicated(
           context.nodes(), name, ObservedNamespace::configuredReplicationFactor)) {
         return List.of(
-            "no other Aerospike node reports replicas of namespace %s, so %s keeps its storage; start the other pods. To give up this pod's records instead, delete its PVCs and the pod and restore a backup"
-                .formatted(name, pod.name()));
+            "no other Aerospike node reports replicas of namespace %s, so %s keeps its storage; start the other pods"
+                    .formatted(name, pod.name())
+                + LastResort.offer(
+                    "to give up the records of "
+                        + pod.name()
+                        + ", delete its PVCs and the pod and restore a backup",
+                    LastResort.LOSES_ONLY_COPIES));
       }
     }
     // Replacing the pod also empties its emptyDir volumes.

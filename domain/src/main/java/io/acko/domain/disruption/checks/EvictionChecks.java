@@ -5,6 +5,7 @@ import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
@@ -30,7 +31,9 @@ import java.util.stream.IntStream;
 public final class EvictionChecks {
   private static final String REFUSAL = "It is not safe to drain a Kubernetes node. ";
   private static final String BY_CONSENT =
-      "Allow one eviction of a pod with the command below. If the Aerospike namespace is a cache, list it in spec.lifecycle.cacheNamespaces to allow all pod evictions. ";
+      LastResort.offer(
+          "a consent allows one eviction of a pod. To allow all pod evictions for an Aerospike namespace that is a cache, list it in spec.lifecycle.cacheNamespaces",
+          "the operator no longer protects its records in any change or drain");
 
   /** The checks that still block when the user accepts data loss. */
   private static final Set<SafetyCheck> WITHOUT_CONSENT =
@@ -74,9 +77,9 @@ public final class EvictionChecks {
         .map(
             risk ->
                 REFUSAL
-                    + (WITHOUT_CONSENT.contains(risk.check()) ? "" : BY_CONSENT)
                     + "Cause: "
-                    + risk.message());
+                    + risk.message()
+                    + (WITHOUT_CONSENT.contains(risk.check()) ? "" : BY_CONSENT));
   }
 
   /**

@@ -69,10 +69,10 @@ public final class IncompleteReplicas {
       Optional<String> remedy = remedy(context, name);
       if (remedy.isPresent()) {
         String targets = String.join(", ", context.targets());
-        String hint = context.dataLossOverride().hint(List.of(name), Loss.UNREPLICATED_WRITES);
+        String consent = context.dataLossOverride().offer(List.of(name), Loss.UNREPLICATED_WRITES);
         failures.add(
-            "namespace %s %s, so some writes may be only on %s, which would not keep them; %s or, %s"
-                .formatted(name, evidence.get(), targets, remedy.get(), hint));
+            "namespace %s %s, so some writes may be only on %s, which would not keep them; %s%s"
+                .formatted(name, evidence.get(), targets, remedy.get(), consent));
       }
     }
     return failures;
@@ -158,7 +158,7 @@ public final class IncompleteReplicas {
         wereOutOfBlocks(context.operatorState().disruption(), context, name).findAny().isEmpty();
     return Optional.of(
         (countsOnly ? "if deleted records have returned, delete them again; otherwise " : "")
-            + "restart all pods once without a refill (onPlannedRestart: Keep), with room for deleted records that return,");
+            + "restart all pods once without a refill (onPlannedRestart: Keep), with room for deleted records that return");
   }
 
   /**

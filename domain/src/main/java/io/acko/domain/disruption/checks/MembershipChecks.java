@@ -157,7 +157,9 @@ final class MembershipChecks {
                 key -> !key.isEmpty() && !key.equals(ObservedMembership.NO_CLUSTER),
                 "has no cluster key"));
     if (keys(context).size() > 1) {
-      failures.add("the Aerospike nodes report different cluster keys");
+      failures.add(
+          "the Aerospike nodes report different cluster keys: "
+              + context.observed().describeClusters(context.members()));
     }
     return failures;
   }

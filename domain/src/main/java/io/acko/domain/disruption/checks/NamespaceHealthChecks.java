@@ -148,7 +148,7 @@ final class NamespaceHealthChecks {
               > 1) {
         risks.put(
             name,
-            "namespace %s has replication factor 1, so an update of a record on %s can be lost while the pod is down; raise replication-factor, or stop the writers before you accept the loss"
+            "namespace %s has replication factor 1, so an update of a record on %s can be lost while the pod is down; raise replication-factor"
                 .formatted(name, String.join(", ", context.targets())));
       }
     }

@@ -6,6 +6,7 @@ import io.acko.domain.disruption.facts.OrderedPodCreation;
 import io.acko.domain.disruption.facts.PodFacts;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -41,8 +42,10 @@ public final class NodeLossChecks {
         ? List.of()
         : List.of(
             "the cluster has never been observed stable, so earlier node losses are "
-                + "unknown. If a pod prevents it from becoming stable, delete that pod manually"
-                + " (it may hold the last replica of some records)");
+                + "unknown"
+                + LastResort.offer(
+                    "if a pod prevents the cluster from becoming stable, delete that pod manually",
+                    "the pod may hold the last replica of some records"));
   }
 
   /** Fails with this message if the targets would lose records without the user's consent. */
@@ -278,12 +281,12 @@ public final class NodeLossChecks {
       for (String name : NonPersistentNamespaces.namespaces(context.spec(), observed.names())) {
         if (!context.dataLossOverride().covers(name, loss) && !isEmpty(observed, pod, name)) {
           failures.add(
-              "%s %s and may hold records of namespace %s that no other node has; restore its connection to the other pods or, %s"
+              "%s %s and may hold records of namespace %s that no other node has; restore its connection to the other pods%s"
                   .formatted(
                       pod,
                       separation.get(),
                       name,
-                      context.dataLossOverride().hint(List.of(name), loss)));
+                      context.dataLossOverride().offer(List.of(name), loss)));
         }
       }
     }

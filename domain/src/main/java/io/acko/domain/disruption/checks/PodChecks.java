@@ -4,6 +4,7 @@ import io.acko.domain.disruption.facts.EphemeralStorage;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
 import io.acko.domain.disruption.facts.OrphanNodes;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ObjectNames;
@@ -75,8 +76,18 @@ final class PodChecks {
                         && context.facts(name).isNew()
                     ? name
                         + " does not exist and its volumes may hold records; let the StatefulSet"
-                        + " create it, or delete its PVCs if it never ran"
-                    : "the state of the Aerospike container in " + name + " is unknown")
+                        + " create it"
+                        + LastResort.offer(
+                            "if " + name + " never ran, delete its PVCs",
+                            LastResort.LOSES_ONLY_COPIES)
+                    : "the state of the Aerospike container in "
+                        + name
+                        + " is unknown"
+                        + context
+                            .pod(name)
+                            .flatMap(ObservedPod::nodeName)
+                            .map(node -> " (Kubernetes node " + node + ")")
+                            .orElse(""))
         .toList();
   }
 
@@ -110,8 +121,10 @@ final class PodChecks {
             "index definitions and UDFs would be lost, because the older pod template of "
                 + String.join(", ", without)
                 + " does not store them on the PVC; unset spec.lifecycle.hibernated and run acko"
-                + " restart first, or accept the loss with"
-                + " spec.validationPolicy.skipWorkDirValidate: true");
+                + " restart first"
+                + LastResort.offer(
+                    "set spec.validationPolicy.skipWorkDirValidate: true",
+                    "the index definitions and UDFs are lost"));
   }
 
   private static boolean losesMetadata(SafetyContext context, String name) {
@@ -150,9 +163,13 @@ final class PodChecks {
           .isEmpty()) {
         failures.add(
             name
-                + " is not ready and may hold the last replica of some records; fix the pod, or"
-                + " accept its loss with spec.rackConfig.maxIgnorablePods: "
-                + needed);
+                + " is not ready and may hold the last replica of some records; fix the pod"
+                + LastResort.offer(
+                    "if "
+                        + name
+                        + " cannot be fixed, accept its loss with spec.rackConfig.maxIgnorablePods: "
+                        + needed,
+                    LastResort.LOSES_ONLY_COPIES));
       }
     }
     return failures;
@@ -233,16 +250,12 @@ final class PodChecks {
         && pod.problem().isPresent()) {
       return "; "
           + PendingPods.remedy(pod)
-          + (context.isIgnorable(pod.name())
-              ? ", or continue without it by raising spec.rackConfig.maxIgnorablePods"
-              : "");
+          + (context.isIgnorable(pod.name()) ? PendingPods.offerToIgnore(pod.name()) : "");
     }
     return context.targetIsDown()
             && !context.revisions().isCurrent(pod.name())
             && pod.server() != ServerContainerState.UNKNOWN
-        ? "; if this lasts, kubectl delete pod "
-            + pod.name()
-            + " applies the change but loses the records that only this pod holds outside a PVC"
+        ? PendingPods.offerToDelete(pod.name())
         : "";
   }
 

@@ -2,6 +2,7 @@ package io.acko.domain.disruption.facts;
 
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.capacity.Usage;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
@@ -44,28 +45,36 @@ public record DataLossOverride(
    * What a user can accept for an Aerospike namespace.
    *
    * @param suffixes what follows the name of the namespace in the entries that accept this loss
+   * @param cost what the user is told about this loss
    */
-  public record Loss(List<String> suffixes) {
+  public record Loss(List<String> suffixes, String cost) {
     /**
      * The records that the change itself discards. It removes the namespace, for example, or stops
      * the only replica of a namespace in memory.
      */
-    public static final Loss RECORDS = new Loss(List.of(""));
+    public static final Loss RECORDS =
+        new Loss(List.of(""), "the records that the change discards are lost");
 
     /** The updates that clients make while the only replica of a record is down. */
-    public static final Loss UPDATES = named("updates");
+    public static final Loss UPDATES =
+        named(
+            "updates",
+            "updates can be lost while the only replica is down, unless you stop the writers first");
 
     /** The records that the servers evict because they have too little room. */
-    public static final Loss EVICTED_RECORDS = named("evictions");
+    public static final Loss EVICTED_RECORDS =
+        named("evictions", "records are evicted before they expire");
 
     /** The writes that only one node has, because the other replica has missed them. */
-    public static final Loss UNREPLICATED_WRITES = named("unreplicated");
+    public static final Loss UNREPLICATED_WRITES =
+        named("unreplicated", "the writes that only one pod has can be lost");
 
     /** The records that a crash would lose during a refill without a spare node. */
-    public static final Loss CRASH_DURING_REFILL = named("refill");
+    public static final Loss CRASH_DURING_REFILL =
+        named("refill", "a crash during the refill can lose records");
 
     /** The servers reject writes because they are full. No stored record is lost. */
-    public static final Loss STOPPED_WRITES = named("stop-writes");
+    public static final Loss STOPPED_WRITES = named("stop-writes", "the servers can reject writes");
 
     public Loss {
       suffixes = List.copyOf(suffixes);
@@ -73,11 +82,13 @@ public record DataLossOverride(
 
     /** Returns the loss of the records whose only copies are on these pods. */
     public static Loss onlyOn(Collection<String> pods) {
-      return new Loss(pods.stream().map(pod -> ":" + pod).toList());
+      return new Loss(
+          pods.stream().map(pod -> ":" + pod).toList(),
+          "the records that are only on " + String.join(", ", pods) + " can be lost");
     }
 
-    private static Loss named(String name) {
-      return new Loss(List.of(":" + name));
+    private static Loss named(String name, String cost) {
+      return new Loss(List.of(":" + name), cost);
     }
 
     /** Returns the entries of the annotation that accept this loss in the namespace. */
@@ -182,6 +193,17 @@ public record DataLossOverride(
         loss.equals(Loss.STOPPED_WRITES) ? "that writes stop" : DATA_LOSS, namespaces, _ -> loss);
   }
 
+  /** Returns the {@link #hint} as a last resort, for a message of the status. */
+  public String offer(Collection<String> namespaces, Loss loss) {
+    return LastResort.offer(hint(namespaces, loss), cost(namespaces, _ -> loss));
+  }
+
+  private static String cost(Collection<String> namespaces, Function<String, Loss> loss) {
+    return namespaces.stream()
+        .map(name -> "in namespace " + name + ", " + loss.apply(name).cost())
+        .collect(Collectors.joining("; "));
+  }
+
   /** Returns a command that keeps the entries that the user has already set for this change. */
   private String hint(String outcome, Collection<String> namespaces, Function<String, Loss> loss) {
     Set<String> all = new TreeSet<>(entries());
@@ -213,7 +235,7 @@ public record DataLossOverride(
     return names.isEmpty()
         ? List.of()
         : List.of(
-            names.stream().map(risks::get).distinct().collect(Collectors.joining("; ", "", "; "))
-                + hint(DATA_LOSS, names, loss));
+            names.stream().map(risks::get).distinct().collect(Collectors.joining("; "))
+                + LastResort.offer(hint(DATA_LOSS, names, loss), cost(names, loss)));
   }
 }

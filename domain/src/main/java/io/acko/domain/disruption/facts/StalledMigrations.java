@@ -35,8 +35,7 @@ public final class StalledMigrations {
 
   /** Explains a stall that follows different replication factors. */
   public static final String MESSAGE =
-      "no Aerospike node allows migrations. If this lasts for two minutes, the nodes "
-          + "met with different replication factors, and the operator makes them rejoin";
+      "no Aerospike node allows migrations. If this lasts, either the network between the pods loses packets, or the nodes met with different replication factors. The operator makes them rejoin after two minutes";
 
   /**
    * How long the number of partitions left to migrate must stay the same before a full node counts

@@ -5,6 +5,7 @@ import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.MinClusterSize;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -119,11 +120,7 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
     return context.observed().pods().stream()
         .filter(pod -> pod.awaitsNode() && pod.isFailing())
         .findFirst()
-        .map(
-            pod ->
-                "; "
-                    + PendingPods.remedy(pod)
-                    + ", or continue without it by raising spec.rackConfig.maxIgnorablePods")
+        .map(pod -> "; " + PendingPods.remedy(pod) + PendingPods.offerToIgnore(pod.name()))
         .orElse("");
   }
 
@@ -157,11 +154,12 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
       return repair;
     }
     return repair
-        + ", or resume without the records of "
-        + String.join(", ", givenUp(missing))
-        + MinClusterSize.outageWithout(context.safety(), givenUp(missing))
-        + "; "
-        + override.hint(ServerConfig.namespaceNames(context.spec()), Loss.onlyOn(givenUp(missing)));
+        + LastResort.offer(
+            override.hint(
+                ServerConfig.namespaceNames(context.spec()), Loss.onlyOn(givenUp(missing))),
+            "the cluster resumes without the records of "
+                + String.join(", ", givenUp(missing))
+                + MinClusterSize.outageWithout(context.safety(), givenUp(missing)));
   }
 
   /**

@@ -6,6 +6,7 @@ import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.PreflightPodManifest;
@@ -62,10 +63,6 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
 
   /** The start of the message of a failed preflight. */
   private static final String FAILED = "Preflight failed, change not applied: ";
-
-  /** The end of the failure message, used if the failure may be unrelated to the change. */
-  private static final String WAY_OUT =
-      ". If this concerns only the preflight pod, set spec.lifecycle.preflight to false to apply the change untested";
 
   /** The admission errors after which a preflight pod of another size might still be admitted. */
   private static final Set<FailureReason> REFUSALS =
@@ -136,7 +133,8 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
     }
 
     return new StepOutcome.Failed(
-        new Failure.Rejected(failure.reason(), failure.message() + WAY_OUT));
+        new Failure.Rejected(
+            failure.reason(), failure.message() + LastResort.SKIP_PREFLIGHT.text()));
   }
 
   private static List<Preflight> ofUntested(ObservedCluster observed, ComputationCache cache) {
@@ -481,7 +479,9 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
             problem ->
                 new Failure.PodFailed(
                     problem.reason(),
-                    FAILED + describe(problem) + (isInconclusive(problem) ? WAY_OUT : "")));
+                    FAILED
+                        + describe(problem)
+                        + (isInconclusive(problem) ? LastResort.SKIP_PREFLIGHT.text() : "")));
   }
 
   /**

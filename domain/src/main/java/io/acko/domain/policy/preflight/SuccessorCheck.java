@@ -3,6 +3,7 @@ package io.acko.domain.policy.preflight;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.SchedulingConstraints;
@@ -42,9 +43,6 @@ import java.util.TreeMap;
  * that reason {@code spec.lifecycle.preflight: false} switches the check off.
  */
 public final class SuccessorCheck {
-  /** The text that is appended to the advice if the user can override the wait. */
-  private static final String OVERRIDE =
-      "set spec.lifecycle.preflight to false only if you know that the replacement can start; if it cannot, the pod stays down";
 
   /** No watch event reports a change of a quota, a policy or a Kubernetes node. */
   private static final Duration RECHECK = Duration.ofSeconds(30);
@@ -191,7 +189,7 @@ public final class SuccessorCheck {
                 + pod
                 + " again: "
                 + failure.message())
-        .withAction(failure.reason().advice() + "; " + OVERRIDE);
+        .withAction(failure.reason().advice() + LastResort.SKIP_PREFLIGHT.text());
   }
 
   private static Problem unschedulable(String prefix, String pod, String why) {
@@ -199,7 +197,7 @@ public final class SuccessorCheck {
             Reason.SUCCESSOR_CANNOT_START,
             pod,
             prefix + pod + " could not be scheduled again: " + why)
-        .withAction("provide such a Kubernetes node; " + OVERRIDE);
+        .withAction("provide such a Kubernetes node" + LastResort.SKIP_PREFLIGHT.text());
   }
 
   private static Problem unknown(String prefix, String pod, String why) {
@@ -228,7 +226,9 @@ public final class SuccessorCheck {
               .map(
                   pvc ->
                       pvc
-                          + ". If another Aerospike node has a replica of each of its records, delete the PVC and then the pod")
+                          + LastResort.offer(
+                              "if another Aerospike node has a replica of each of its records, delete the PVC and then the pod",
+                              LastResort.LOSES_ONLY_COPIES))
               .or(() -> checksAll ? known.obstacle() : Optional.empty());
     };
   }

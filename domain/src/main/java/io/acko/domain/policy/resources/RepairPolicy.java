@@ -2,6 +2,7 @@ package io.acko.domain.policy.resources;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedCluster;
@@ -155,8 +156,10 @@ public final class RepairPolicy {
     return awaitsStatefulSet(context)
         ? PolicyResult.waitFor(
             Reason.RESTORING_PODS,
-            "The spec is not applied yet: a StatefulSet was deleted, and is restored from the previous spec first."
-                + " If the API server rejects that, set spec.lifecycle.preflight to false to apply the new spec untested",
+            "The spec is not applied yet: a StatefulSet was deleted, and is restored from the previous spec first"
+                + LastResort.offer(
+                    "if the API server rejects the previous spec, set spec.lifecycle.preflight to false",
+                    LastResort.SKIP_PREFLIGHT.cost()),
             RECHECK)
         : new PolicyResult.InSync();
   }

@@ -160,11 +160,14 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
       ReconcileContext context, DynamicConfigPlan plan) {
     // Pods change their migration settings temporarily to pause or speed up migrations. Such a
     // value must not be mistaken for the new value, or recorded as the value to roll back to.
-    if (plan.changesMigrationSpeed() && hasTemporarySettings(context)) {
+    List<String> temporary =
+        plan.changesMigrationSpeed() ? withTemporarySettings(context) : List.of();
+    if (!temporary.isEmpty()) {
       return Optional.of(
           PolicyResult.waitFor(
               Reason.APPLYING_DYNAMIC_CONFIG,
-              "The new migration settings wait until the pods no longer use temporary migration settings",
+              "The new migration settings wait until the pods no longer use temporary migration settings: "
+                  + String.join(", ", temporary),
               SetConfigSteps.SOON));
     }
     return RoomReduction.beforeReconfiguring(context);
@@ -177,20 +180,27 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Returns whether a node has temporarily changed its migration settings. Values that pause
+   * Returns the pods that have temporarily changed their migration settings. Values that pause
    * migrations count as temporary only while a member is absent. With all members present, such
    * values come from an earlier spec, so a wait for them to change would never end.
    */
-  private static boolean hasTemporarySettings(ReconcileContext context) {
+  private static List<String> withTemporarySettings(ReconcileContext context) {
     int members = context.safety().members().size();
     boolean hasAbsentMember = AbsentMembers.of(context.safety()).isPresent();
     return context.observed().pods().stream()
         .filter(ObservedPod::hasMigrationAgent)
-        .flatMap(pod -> context.observed().node(pod.name()).known().stream())
-        .anyMatch(
-            node ->
-                node.migrationRequest().isPresent()
-                    || (MigrationRequest.isHeld(node.service().config())
-                        && (hasAbsentMember || !node.membership().size().is(members))));
+        .map(ObservedPod::name)
+        .filter(
+            pod ->
+                context
+                    .observed()
+                    .node(pod)
+                    .map(
+                        node ->
+                            node.migrationRequest().isPresent()
+                                || (MigrationRequest.isHeld(node.service().config())
+                                    && (hasAbsentMember || !node.membership().size().is(members))))
+                    .is(true))
+        .toList();
   }
 }

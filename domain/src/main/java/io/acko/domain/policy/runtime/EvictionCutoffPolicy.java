@@ -61,10 +61,10 @@ public final class EvictionCutoffPolicy implements ReconcilePolicy {
         scaleUp.before().starting(context.safety().members(), node -> node.restarted(List.of()));
     if (stopsWrites(crash.withoutCutoff(namespace), namespace) && !stopsWrites(crash, namespace)) {
       String consent =
-          DataLossOverride.of(context.resource()).hint(List.of(namespace), Loss.EVICTED_RECORDS);
+          DataLossOverride.of(context.resource()).offer(List.of(namespace), Loss.EVICTED_RECORDS);
       return PolicyResult.waitFor(
           Reason.CAPACITY_THRESHOLD,
-          "The scale-up is waiting: %s; wait until then, or add more pods at once; alternatively, %s"
+          "The scale-up is waiting: %s; wait until then, or add more pods at once%s"
               .formatted(scaleUp.describe(breach), consent),
           RECHECK);
     }

@@ -63,12 +63,12 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
                 Reason.USAGE_UNKNOWN, NOT_APPLIED + CapacityChecks.RECOUNTING, RECHECK);
           }
           String hint =
-              consent.hint(
+              consent.offer(
                   List.of(breach.namespace()),
                   breach.evicts() ? Loss.EVICTED_RECORDS : Loss.STOPPED_WRITES);
           return PolicyResult.waitFor(
               breach.evicts() ? Reason.SPEC_WOULD_LOSE_DATA : Reason.INSUFFICIENT_CAPACITY,
-              NOT_APPLIED + rack.explain(breach) + "; " + hint,
+              NOT_APPLIED + rack.explain(breach) + hint,
               RECHECK);
         }
       }
@@ -93,9 +93,9 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
       return PolicyResult.waitFor(
           Reason.SPEC_WOULD_LOSE_DATA,
           NOT_APPLIED
-              + "namespace %s may evict records with the new size, threshold or replication factor. The operator cannot check this, because %s. Revert that edit until the cluster runs. Alternatively, %s"
+              + "namespace %s may evict records with the new size, threshold or replication factor. The operator cannot check this, because %s. Revert that edit until the cluster runs%s"
                   .formatted(
-                      evicting.getFirst(), why, consent.hint(evicting, Loss.EVICTED_RECORDS)));
+                      evicting.getFirst(), why, consent.offer(evicting, Loss.EVICTED_RECORDS)));
     }
     if (tightened.isEmpty() || podsMayNeedSpec(context)) {
       return new PolicyResult.InSync();
@@ -104,12 +104,12 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
     return PolicyResult.waitFor(
         Reason.USAGE_UNKNOWN,
         NOT_APPLIED
-            + "it brings namespace %s closer to %s. The operator cannot check that the records fit, because %s. Wait until the servers report their usage, or revert that edit. Alternatively, %s"
+            + "it brings namespace %s closer to %s. The operator cannot check that the records fit, because %s. Wait until the servers report their usage, or revert that edit%s"
                 .formatted(
                     first.namespace(),
                     first.limit().setting(),
                     why,
-                    consent.hint(List.of(first.namespace()), Loss.STOPPED_WRITES)),
+                    consent.offer(List.of(first.namespace()), Loss.STOPPED_WRITES)),
         RECHECK);
   }
 

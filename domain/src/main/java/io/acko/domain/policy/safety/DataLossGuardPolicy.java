@@ -72,8 +72,8 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
         .findFirst()
         .map(
             name ->
-                "The spec is not applied: namespace %s %s or, %s"
-                    .formatted(name, why, consent.hint(List.of(name), Loss.RECORDS)))
+                "The spec is not applied: namespace %s %s%s"
+                    .formatted(name, why, consent.offer(List.of(name), Loss.RECORDS)))
         .map(message -> PolicyResult.waitFor(Reason.SPEC_WOULD_LOSE_DATA, message));
   }
 

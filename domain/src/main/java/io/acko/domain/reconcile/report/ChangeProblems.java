@@ -105,6 +105,7 @@ final class ChangeProblems {
                     !pod.awaitsNode()
                         || PendingPods.severityOfWait(pod, input.now()) != Problem.Severity.INFO)
             .filter(pod -> pod.problem().isPresent() && !PendingPods.isCured(input.observed(), pod))
+            .filter(pod -> !PendingPods.isRecovering(input.observed(), pod))
             .toList();
     if (failed.isEmpty()) {
       return Optional.empty();

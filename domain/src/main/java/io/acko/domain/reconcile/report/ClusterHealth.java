@@ -209,12 +209,22 @@ record ClusterHealth(
     if (!unreachable.isEmpty()) {
       return Optional.of("Aerospike nodes do not respond: " + String.join("; ", unreachable));
     }
+    List<String> names = serving.stream().map(ObservedPod::name).toList();
     if (nodes.stream().map(node -> node.membership().key()).distinct().count() > 1) {
-      return Optional.of("Aerospike nodes report different cluster keys");
+      return Optional.of(
+          "Aerospike nodes report different cluster keys: " + observed.describeClusters(names));
     }
-    return nodes.stream().allMatch(node -> isMemberOf(serving.size(), node))
+    List<String> outside =
+        names.stream()
+            .filter(pod -> !observed.node(pod).map(node -> isMemberOf(names.size(), node)).is(true))
+            .toList();
+    return outside.isEmpty()
         ? Optional.empty()
-        : Optional.of("Aerospike nodes have not formed a cluster of " + serving.size() + " yet");
+        : Optional.of(
+            "Aerospike nodes have not formed a cluster of "
+                + names.size()
+                + " yet: "
+                + String.join(", ", outside));
   }
 
   private static Optional<String> unknown(Reading<AerospikeNodeInfo> reading) {

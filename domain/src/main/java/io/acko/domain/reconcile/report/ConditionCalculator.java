@@ -1,6 +1,8 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.failure.LastResort;
+import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.spec.ClusterKey;
@@ -69,9 +71,8 @@ final class ConditionCalculator {
     boolean plannedDowntime = first.is(Category.DATA_UNAVAILABLE) && !first.needsPerson();
     // These messages already include advice, so the problem's action is not appended.
     boolean complete =
-        type == ConditionType.DISRUPTION_BLOCKED
+        (type == ConditionType.DISRUPTION_BLOCKED && !first.needsPerson())
             || type == ConditionType.SPEC_WARNINGS
-            || type == ConditionType.STALLED
             || plannedDowntime;
     put(
         type,
@@ -100,7 +101,7 @@ final class ConditionCalculator {
                     ConditionType.AVAILABLE,
                     Status.FALSE,
                     outage.reason().text(),
-                    outage.message()),
+                    Problem.describe(List.of(outage))),
             () ->
                 put(
                     ConditionType.AVAILABLE,
@@ -112,8 +113,7 @@ final class ConditionCalculator {
       return;
     }
     Headline headline = Headline.of(next);
-    String first =
-        headline.shown().stream().allMatch(phase::startsWith) ? "" : headline.text() + ". ";
+    String cause = headline.shown().isEmpty() ? phase.reason() : headline.text();
     put(
         ConditionType.READY,
         ready,
@@ -121,7 +121,7 @@ final class ConditionCalculator {
         phase.phase() == ClusterPhase.COMPLETED
             ? ConditionType.STOP_WRITES.text()
             : phase.phase().text(),
-        count + "; " + first + phase.reason());
+        count + "; " + cause);
   }
 
   private void progress(ClusterHealth health, PhaseCalculator phase) {
@@ -180,7 +180,17 @@ final class ConditionCalculator {
   private void migrations() {
     ConditionType type = ConditionType.MIGRATION_COMPLETE;
     if (next.migration().isEmpty()) {
-      put(type, Status.UNKNOWN, "MigrationStateUnknown", "Not all Aerospike nodes have responded");
+      List<String> silent =
+          input.observed().servers().stream()
+              .map(AerospikeEndpoint::pod)
+              .filter(pod -> input.observed().node(pod).known().isEmpty())
+              .toList();
+      put(
+          type,
+          Status.UNKNOWN,
+          "MigrationStateUnknown",
+          "Not all Aerospike nodes have responded"
+              + (silent.isEmpty() ? "" : ": " + String.join(", ", silent)));
     } else if (next.migration().get().inProgress()) {
       put(type, Status.FALSE, "MigrationInProgress", "Partitions are migrating");
     } else {
@@ -248,7 +258,7 @@ final class ConditionCalculator {
             .filter(before -> before.status() == status && !otherWait)
             .map(Condition::lastTransitionTime)
             .orElse(input.now().truncatedTo(ChronoUnit.SECONDS));
-    String text = TextTruncation.truncate(message, MESSAGE_BYTES);
+    String text = TextTruncation.truncate(LastResort.refer(message), MESSAGE_BYTES);
     conditions.put(
         type, new Condition(type, status, reason, text, next.observedGeneration(), since));
   }

@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterKey;
@@ -74,13 +75,20 @@ final class DeletedPvcProblems {
   /** Returns the advice for a cluster in which the PVC may hold the only copy of some records. */
   private static String retain(ObservedCluster observed, Pvc pvc) {
     if (pvc.isErasedWhenNew(observed) || pvc.volumeName().isEmpty()) {
-      return "take a backup, delete the pod, and restore the backup";
+      return "keep the pod running, and take a backup"
+          + LastResort.offer(
+              "after the backup, delete the pod " + pvc.pod() + " and restore the backup",
+              "the writes since the backup are lost");
     }
     // Clearing the UID in claimRef reserves the volume for the next PVC of the same name.
     String patch =
         "kubectl patch pv %s -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\",\"claimRef\":{\"uid\":null}}}'"
             .formatted(ShellWord.of(pvc.volumeName().orElseThrow()));
-    return "take a backup; then, to give the volume to the next PVC, run %s and kubectl delete pod %s -n %s"
-        .formatted(patch, pvc.pod(), observed.resource().key().namespace());
+    return "take a backup; then, to give the volume to the next PVC, run "
+        + patch
+        + LastResort.offer(
+            "after that patch, run: kubectl delete pod %s -n %s"
+                .formatted(pvc.pod(), observed.resource().key().namespace()),
+            "the pod's records are unavailable while it restarts, and lost if the patch was not applied");
   }
 }

@@ -5,6 +5,7 @@ import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
@@ -137,7 +138,10 @@ final class HoldProblem {
     }
     if (ClusterPvcs.of(observed).all().stream().anyMatch(pvc -> absent.contains(pvc.pod()))
         && RecordHolders.haveCopiesElsewhere(input.safety(), absent)) {
-      ways.add("if the volume of " + pods + " is permanently lost, delete its PVCs and the pod");
+      return String.join("; or ", ways)
+          + LastResort.offer(
+              "if the volume of " + pods + " is permanently lost, delete its PVCs and the pod",
+              "the pod starts empty, and the other pods must copy its records to it");
     }
     return String.join("; or ", ways);
   }

@@ -5,6 +5,7 @@ import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RequiredMembers;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedMembership;
@@ -56,7 +57,7 @@ final class IncompleteClusterProblem {
                   observed,
                   "The servers refuse clients, because %d of them must form a cluster. Enough servers run, but they have not joined each other"
                       .formatted(minimum.size()),
-                  "check the network and DNS between the pods"))
+                  Reason.CLUSTER_NOT_FORMING.action()))
           : Optional.empty();
     }
     List<String> emptied = required.withoutData(context);
@@ -72,7 +73,10 @@ final class IncompleteClusterProblem {
         problem(
             observed,
             waitingFor(context, cause(context, minimum), required),
-            "bring the missing pods back. Only if a volume is permanently lost, give up its records by deleting its PVC and its pod"));
+            "bring the missing pods back"
+                + LastResort.offer(
+                    "only if a volume is permanently lost, give up its records by deleting its PVC and its pod",
+                    LastResort.LOSES_ONLY_COPIES)));
   }
 
   /**
@@ -98,9 +102,10 @@ final class IncompleteClusterProblem {
     return problem(
         observed,
         message,
-        "if a disk is only not mounted, mount it and delete its pod. If the data is permanently lost, delete the PVCs and the pods of "
-            + pods
-            + ". That gives up every record of which no other pod has a copy, also in the files that remain on those PVCs");
+        "if a disk is only not mounted, mount it and recreate its pod"
+            + LastResort.offer(
+                "if the data is permanently lost, delete the PVCs and the pods of " + pods,
+                LastResort.LOSES_ONLY_COPIES + ", also in the files that remain on those PVCs"));
   }
 
   /**
@@ -160,14 +165,16 @@ final class IncompleteClusterProblem {
     return new Problem(Reason.CLUSTER_INCOMPLETE, message)
         .withAction(
             cure
-                + ". You can also resume service without the missing pods, within about a minute. Their records"
-                + " then read as absent or outdated, and an update of such a record loses data."
-                + " The protection stays off until you remove the setting. To accept that, "
-                + (isSetInRack ? "remove min-cluster-size from spec.rackConfig.racks and " : "")
-                + "run: kubectl patch asc "
-                + key.name()
-                + " -n "
-                + key.namespace()
-                + " --type=merge -p '{\"spec\":{\"aerospikeConfig\":{\"service\":{\"min-cluster-size\":1}}}}'");
+                + LastResort.offer(
+                    "to resume service without the missing pods within about a minute, "
+                        + (isSetInRack
+                            ? "remove min-cluster-size from spec.rackConfig.racks and "
+                            : "")
+                        + "run: kubectl patch asc "
+                        + key.name()
+                        + " -n "
+                        + key.namespace()
+                        + " --type=merge -p '{\"spec\":{\"aerospikeConfig\":{\"service\":{\"min-cluster-size\":1}}}}'",
+                    "the records of the missing pods read as absent or outdated, and an update of such a record loses data. The protection stays off until you remove the setting"));
   }
 }

@@ -39,6 +39,14 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
    */
   static PhaseCalculator of(StatusInput input, ClusterHealth health, List<Problem> podProblems) {
     PhaseCalculator main = compute(input, health);
+    // While the servers form no cluster, every wait is only a consequence of that.
+    List<Problem> notForming =
+        podProblems.stream().filter(one -> one.reason() == Reason.CLUSTER_NOT_FORMING).toList();
+    if (!notForming.isEmpty()) {
+      return new PhaseCalculator(
+          main.phase, Problem.describe(notForming) + ". " + main.reason, main.quoted);
+    }
+
     // The message about a wrong cluster size already names the foreign node.
     Stream<String> foreignNode =
         main.quoted.stream().anyMatch(wait -> wait.reason() == Reason.CLUSTER_SIZE_MISMATCH)
@@ -66,20 +74,13 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
     }
     // The message of an open breaker, or of the wait for a lost pod, already includes the problem
     // of that pod.
-    return startsWith(problem)
+    return quoted.stream().anyMatch(problem::isSameAs)
         || quoted.stream()
             .filter(one -> one.subject().equals(problem.subject()))
             .anyMatch(
                 one ->
                     one.is(Category.BREAKER_OPEN)
                         || ChangeProblems.lostPod(input).filter(one::isSameAs).isPresent());
-  }
-
-  /** Returns whether the reason of the phase starts with this problem. */
-  boolean startsWith(Problem problem) {
-    return quoted.stream().anyMatch(problem::isSameAs)
-        || (phase == ClusterPhase.COMPLETED && problem.is(Category.STOP_WRITES))
-        || (phase == ClusterPhase.ERROR && problem.is(Category.BOOTSTRAP));
   }
 
   /**
@@ -211,8 +212,10 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
               + String.join(", ", health.dynamicPending()));
     }
     if (!health.outdated().isEmpty() || !health.configPending().isEmpty()) {
+      List<String> pods = health.outdated().isEmpty() ? health.configPending() : health.outdated();
       return new PhaseCalculator(
-          busy, "Waiting for pods to be restarted with the desired revision");
+          busy,
+          "Waiting for pods to be restarted with the desired revision: " + String.join(", ", pods));
     }
     return stability(input, health, busy);
   }

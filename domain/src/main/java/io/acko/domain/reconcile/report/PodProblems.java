@@ -5,6 +5,7 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.state.topology.RemovedMembers;
+import io.acko.domain.status.Category;
 import io.acko.domain.status.Member;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
@@ -31,11 +32,43 @@ final class PodProblems {
             missing(input, pod, member)
                 .map(problem -> withCause(problem, causes))
                 .ifPresent(all::add));
+    List<String> split =
+        reported(input, all).stream().filter(PodProblems::isSplit).map(Problem::subject).toList();
+    FormationProblem.of(input, split)
+        .ifPresent(
+            formation -> {
+              all.replaceAll(
+                  problem ->
+                      problem.is(Category.MEMBER)
+                          ? withCause(problem, List.of(formation))
+                          : problem);
+              all.add(formation);
+            });
+
     ClusterKey key = input.observed().resource().key();
     all.replaceAll(
         problem -> problem.withAction(withNames(problem.action(), problem.subject(), key)));
     all.sort(Problem.BY_URGENCY);
     return all;
+  }
+
+  /**
+   * Returns the problems that the status shows. While no server is in a working cluster, no pod is
+   * called split from one. The servers then wait for absent pods because of min-cluster-size, or
+   * are forming a new cluster, and both cases have their own problem if they last.
+   */
+  static List<Problem> reported(StatusInput input, List<Problem> problems) {
+    boolean noCluster =
+        input.observed().aerospike().nodes().values().stream()
+            .flatMap(node -> node.known().stream())
+            .allMatch(
+                node ->
+                    node.membership().member().is(false) || node.migrations().allowed().is(false));
+    return problems.stream().filter(problem -> !(noCluster && isSplit(problem))).toList();
+  }
+
+  private static boolean isSplit(Problem problem) {
+    return problem.reason() == Reason.MEMBER_SPLIT;
   }
 
   /**
@@ -49,7 +82,7 @@ final class PodProblems {
 
   private static Problem withCause(Problem member, List<Problem> causes) {
     return causes.stream()
-        .filter(cause -> cause.subject().equals(member.subject()))
+        .filter(cause -> cause.subjects().contains(member.subject()))
         .findFirst()
         .map(cause -> member.withAction(cause.action()))
         .orElse(member);
@@ -66,7 +99,10 @@ final class PodProblems {
             : switch (member.state()) {
               case JOINED -> "is a member";
               case UNREACHABLE -> "does not respond to the operator";
-              case LEFT -> "has left the Aerospike cluster, because its pod or its server stopped";
+              case LEFT ->
+                  input.observed().pod(pod).filter(ObservedPod::isServerStarted).isPresent()
+                      ? "has left the Aerospike cluster; its server runs again, and is loading its data or rejoining"
+                      : "has left the Aerospike cluster, because its pod or its server stopped";
               case SPLIT -> "is not in one Aerospike cluster with the majority of the nodes";
             };
     String node =

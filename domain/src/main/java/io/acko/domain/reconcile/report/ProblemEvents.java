@@ -3,6 +3,7 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Member;
 import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
@@ -32,7 +33,8 @@ record ProblemEvents(ClusterStatus before, ClusterStatus after) {
         before.problems().stream()
             .filter(
                 problem ->
-                    hasEndEvent(problem) && !isOpen(problem, after) && !stillLacksRoom(problem));
+                    hasEndEvent(problem) && !isOpen(problem, after) && !stillLacksRoom(problem))
+            .filter(problem -> !isStillMissing(problem));
     return Stream.concat(byReason(started).map(this::start), byReason(ended).map(this::end))
         .toList();
   }
@@ -48,6 +50,12 @@ record ProblemEvents(ClusterStatus before, ClusterStatus after) {
             .anyMatch(
                 other ->
                     other.reason() == Reason.RECORDS_EVICTED || other.is(Category.STOP_WRITES));
+  }
+
+  /** Returns whether a member's problem ended only because there is no cluster to be split from. */
+  private boolean isStillMissing(Problem problem) {
+    Member member = after.members().get(problem.subject());
+    return problem.is(Category.MEMBER) && member != null && member.isMissing();
   }
 
   private boolean isNew(Problem problem) {

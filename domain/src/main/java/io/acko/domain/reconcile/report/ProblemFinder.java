@@ -1,6 +1,7 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.disruption.facts.ForeignNodes;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.observation.ObservedCluster;
@@ -41,17 +42,11 @@ final class ProblemFinder {
       List<Problem> pods,
       ReplicaPlacement placement,
       ClusterStatus next) {
-    List<Problem> all = new ArrayList<>(pods);
+    List<Problem> all = new ArrayList<>(PodProblems.reported(input, pods));
     PlannedChange planned = new PlannedChange(input, pods, next.migration());
     planned.problem().ifPresent(all::add);
     HoldProblem.of(input, planned, next).ifPresent(all::add);
-    Optional<Problem> incomplete = IncompleteClusterProblem.of(input);
-    if (incomplete.isPresent()) {
-      // The nodes have left the cluster because of min-cluster-size, so reporting a network split
-      // would mislead.
-      all.removeIf(problem -> problem.reason() == Reason.MEMBER_SPLIT);
-      all.add(incomplete.get());
-    }
+    IncompleteClusterProblem.of(input).ifPresent(all::add);
     all.addAll(DataProblems.of(input, pods, planned));
     all.addAll(health.serviceProblems());
     all.addAll(FeatureProblems.of(input));
@@ -89,6 +84,15 @@ final class ProblemFinder {
         .unfinishedBootstrap()
         .filter(state -> state.stage() == BootstrapState.Stage.FAILED)
         .ifPresent(state -> all.add(new Problem(Reason.BOOTSTRAP_FAILED, state.message())));
+    // The reason of the phase omits last resorts. A wait that only the phase reports is therefore
+    // listed if it has one, unless pods are returning as planned or a lost pod is the real
+    // obstacle.
+    input
+        .firstWait()
+        .filter(wait -> !all.contains(wait) && !LastResort.in(wait.message()).isEmpty())
+        .filter(_ -> planned.problem().isEmpty() && ChangeProblems.lostPod(input).isEmpty())
+        .ifPresent(wait -> all.add(wait.withSeverity(Problem.Severity.INFO)));
+
     if (hasLastCopyWithoutPvc(input, next)) {
       all.replaceAll(
           problem ->
@@ -188,8 +192,13 @@ final class ProblemFinder {
         .toList();
   }
 
+  /** Limits the length of the message, and moves its last resorts to the end. */
   private static Problem shortened(Problem problem) {
-    String message = TextTruncation.truncate(problem.message(), MESSAGE_BYTES);
+    String message =
+        TextTruncation.truncate(LastResort.omit(problem.message()), MESSAGE_BYTES)
+            + LastResort.in(problem.message()).stream()
+                .map(LastResort::text)
+                .collect(Collectors.joining());
     return new Problem(
         problem.reason(), problem.severity(), problem.subject(), message, problem.action());
   }

@@ -112,6 +112,7 @@ final class ServiceProblems {
       case UDFS_DISABLED -> "refuses UDFs";
       case RECORD_TOO_BIG -> "refuses large records";
       case HOT_KEY -> "refuses requests for a busy key";
+      case WRITES_TIME_OUT -> "has many write timeouts";
       case SET_LIMIT -> "refuses new sets";
       case QUERY_LIMIT -> "New long queries are refused";
       case BATCH_QUEUES_FULL -> "Batches are refused";

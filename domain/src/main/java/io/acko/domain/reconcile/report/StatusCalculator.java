@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.BackupResource;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
 public final class StatusCalculator {
   private static final int ERROR_BYTES = 256;
 
-  /** The phase reason is a column of kubectl get. The condition Ready has the whole text. */
+  /** The phase reason is a column of kubectl get. The condition Reconciling has the whole text. */
   private static final int REASON_BYTES = 256;
 
   private static final int MAX_SPEC_COPY_LENGTH = 200_000;
@@ -84,7 +85,7 @@ public final class StatusCalculator {
     // Completed until that restore has ended. "ofSpec" ignores the restore, so the spec counts as
     // applied meanwhile. The validation of updates needs an applied spec to protect the restored
     // data.
-    PhaseCalculator ofSpec = PhaseCalculator.of(input, health, pods);
+    PhaseCalculator ofSpec = PhaseCalculator.of(input, health, PodProblems.reported(input, pods));
     boolean completed = ofSpec.phase() == ClusterPhase.COMPLETED;
     PhaseCalculator phase = ofSpec.withBootstrap(input);
     // A spec is first accepted, and then rolled out. These three specs can therefore differ:
@@ -108,7 +109,7 @@ public final class StatusCalculator {
             .faultTolerance(placement.faultTolerance().filter(_ -> !input.removedPod()))
             .copies(CopyCounter.of(input, applied))
             .phase(Optional.of(phase.phase()))
-            .phaseReason(TextTruncation.truncate(phase.reason(), REASON_BYTES))
+            .phaseReason(TextTruncation.truncate(LastResort.omit(phase.reason()), REASON_BYTES))
             .size(health.ready())
             .health(health.ready() + "/" + health.desired())
             .milestones(MilestoneTracker.of(input, health, phase.isReady(input, health), completed))
@@ -125,7 +126,8 @@ public final class StatusCalculator {
             .migration(migration)
             .progress(ProgressCalculator.of(input, health, ofSpec.phase(), migration))
             .failedReconcileCount(input.breaker().state().failures())
-            .lastReconcileError(TextTruncation.truncate(input.breaker().message(), ERROR_BYTES))
+            .lastReconcileError(
+                TextTruncation.truncate(LastResort.omit(input.breaker().message()), ERROR_BYTES))
             .breaker(input.breaker())
             .members(members)
             .pendingRestartPods(health.outdated())
@@ -192,7 +194,7 @@ public final class StatusCalculator {
             first ->
                 before.toBuilder()
                     .phase(Optional.of(ClusterPhase.DELETING))
-                    .phaseReason(first.message())
+                    .phaseReason(LastResort.omit(first.message()))
                     .progress(Optional.empty())
                     .faultTolerance(Optional.empty())
                     .copies(new TreeMap<>())
@@ -311,7 +313,9 @@ public final class StatusCalculator {
                         .flatMap(ObservedPod::creationTime)
                         .stream())
             .map(created -> created.plus(PendingPods.NORMAL_WAIT));
-    return Stream.concat(pods, PlannedChange.overdueAt(status).stream())
+    return Stream.of(
+            pods, PlannedChange.overdueAt(status).stream(), FormationProblem.deadlines(input))
+        .flatMap(times -> times)
         .filter(input.now()::isBefore)
         .min(Instant::compareTo);
   }

@@ -1,6 +1,7 @@
 package io.acko.domain.state.scaleup;
 
 import io.acko.domain.api.PersistedKey;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.Leftovers;
 import io.acko.domain.observation.ObservedCluster;
@@ -99,10 +100,11 @@ public final class StalePvcCheck {
             named(pvc.ref())
                 + " holds stale data of a previous pod "
                 + pod
-                + ", which could bring deleted records back. Delete the PVC or, to reuse it, add "
-                + pod
-                + " to the annotation "
-                + ANNOTATION)
+                + ", which could bring deleted records back"
+                + LastResort.offer("delete " + named(pvc.ref()), "its old data is discarded")
+                + LastResort.offer(
+                    "to reuse the PVC, add " + pod + " to the annotation " + ANNOTATION,
+                    "deleted records can return"))
         : Optional.empty();
   }
 
@@ -133,8 +135,10 @@ public final class StalePvcCheck {
         ? " will be wiped (wipeMethod " + volume.wipe().text() + ") once the cluster is stable"
         : " cannot be wiped (wipeMethod "
             + volume.wipe().text()
-            + ") because its StatefulSet was created without volume initialization. Delete "
-            + "the PVC, or set wipeMethod to none to reuse its data";
+            + ") because its StatefulSet was created without volume initialization"
+            + LastResort.offer("delete the PVC", "its old data is discarded")
+            + LastResort.offer(
+                "set wipeMethod to none to reuse its data", "deleted records can return");
   }
 
   /** Returns whether the PVC is stale, has a wipe method, and is not yet marked for wiping. */

@@ -105,7 +105,7 @@ public record RevertedStorage(String namespace, String problem) {
             .orElse(written.fileSize().orElseThrow().longValue());
     if (written.isTruncatedBy(desired) && size > desired.fileSize().orElseThrow().longValue()) {
       return Optional.of(
-          "has storage-engine.filesize %s, which would truncate the files of %s. Set it to %s again, give every file a new name"
+          "has storage-engine.filesize %s, which would truncate the files of %s. Set it to %s again, or give every file a new name"
               .formatted(desired.fileSize().orElseThrow(), pod, size));
     }
     int count = reported.map(usage -> usage.files() + usage.devices()).orElse(Integer.MAX_VALUE);
@@ -114,7 +114,7 @@ public record RevertedStorage(String namespace, String problem) {
       return Optional.empty();
     }
     return Optional.of(
-        "lacks %s in storage-engine, where %s may store records. Add it again, replace all files or devices"
+        "lacks %s in storage-engine, where %s may store records. Add it again, or replace all files or devices"
             .formatted(missing.get().text(), pod));
   }
 

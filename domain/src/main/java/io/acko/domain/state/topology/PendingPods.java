@@ -1,5 +1,6 @@
 package io.acko.domain.state.topology;
 
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.RejectionRules;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.CopiedRack;
@@ -220,18 +221,43 @@ public final class PendingPods {
    * does not show that their cause is gone.
    */
   public static boolean isCured(ObservedCluster observed, ObservedPod pod) {
-    return pod.isServerStarted()
-        && observed.node(pod.name()).known().isPresent()
-        && pod.containers()
-            .problem()
-            .filter(found -> found.container().equals(ObjectNames.SERVER_CONTAINER))
-            .filter(found -> StartFailures.includes(found.cause()))
-            .isPresent();
+    return pastFailure(observed, pod).filter(StartFailures::includes).isPresent();
+  }
+
+  /**
+   * Returns whether the server was ended from outside, and responds again. The pod shows that end
+   * until its migrations have finished, but there is nothing left to fix in the pod.
+   */
+  public static boolean isRecovering(ObservedCluster observed, ObservedPod pod) {
+    return pastFailure(observed, pod)
+        .filter(cause -> cause == Reason.CONTAINER_KILLED || cause == Reason.NODE_RESTARTED)
+        .isPresent();
+  }
+
+  /** Returns why the previous run of a server ended, if the server responds now. */
+  private static Optional<Reason> pastFailure(ObservedCluster observed, ObservedPod pod) {
+    return pod.containers()
+        .problem()
+        .filter(found -> found.container().equals(ObjectNames.SERVER_CONTAINER))
+        .filter(_ -> pod.isServerStarted() && observed.node(pod.name()).known().isPresent())
+        .map(PodProblem::cause);
   }
 
   private Optional<Problem> failureOrWait(ObservedPod pod, Instant now) {
     if (isCured(observed, pod)) {
       return Optional.empty();
+    }
+    if (isRecovering(observed, pod)) {
+      // The list of restarts in the status keeps the details of the failure.
+      return failure(pod, now)
+          .map(
+              past ->
+                  problem(
+                          past.reason(),
+                          pod.name(),
+                          "the server runs again after an unplanned stop, and is rejoining the cluster or receiving data")
+                      .withSeverity(Problem.Severity.INFO)
+                      .withAction("wait until the pod is ready"));
     }
     return failure(pod, now).or(() -> pending(pod, now)).or(() -> copied(pod, now));
   }
@@ -572,9 +598,20 @@ public final class PendingPods {
    * itself.
    */
   public static String mayHang(String pod) {
-    return pod
-        + " is running but not ready; if it hangs, kubectl delete pod "
-        + pod
-        + " unblocks the change but loses the in-memory data that only this pod holds";
+    return pod + " is running but not ready" + offerToDelete(pod);
+  }
+
+  /** Returns the last resort for an unready pod that blocks a change. */
+  public static String offerToDelete(String pod) {
+    return LastResort.offer(
+        "if the pod stays unready, kubectl delete pod " + pod + " unblocks the change",
+        "this loses the records that only this pod holds outside a PVC");
+  }
+
+  /** Returns the last resort for a pod that cannot be scheduled. */
+  public static String offerToIgnore(String pod) {
+    return LastResort.offer(
+        "continue without " + pod + " by raising spec.rackConfig.maxIgnorablePods",
+        "the safety checks no longer wait for that pod, and its records have one copy less");
   }
 }

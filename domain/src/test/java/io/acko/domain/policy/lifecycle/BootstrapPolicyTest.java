@@ -105,7 +105,8 @@ class BootstrapPolicyTest {
     assertUnfinished("BootstrapFailed");
     assertThat(cluster.status().phase()).contains(ClusterPhase.ERROR);
     assertThat(cluster.status().trueCondition(ConditionType.STALLED).orElseThrow().message())
-        .contains("test is not empty. To keep", "acko.io/skip-bootstrap=uid-demo");
+        .contains("test is not empty");
+    assertThat(cluster.status().problems().toString()).contains("acko.io/skip-bootstrap=uid-demo");
     assertThat(cluster.status().failedReconcileCount()).isZero();
   }
 

@@ -77,7 +77,8 @@ class HibernationPolicyTest {
     assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
     Condition held = condition(cluster, ConditionType.DISRUPTION_BLOCKED);
     assertThat(held.reason()).isEqualTo("DataNotPersisted");
-    assertThat(held.message()).contains("namespace test", "acko.io/allow-data-loss");
+    assertThat(held.message()).contains("namespace test");
+    assertThat(cluster.status().problems().toString()).contains("acko.io/allow-data-loss");
 
     cluster.allowDataLoss("test");
     assertThat(ScaleDowns.next(cluster, WHILE)).hasSize(2);
@@ -229,13 +230,13 @@ class HibernationPolicyTest {
 
     ScaleDowns.next(cluster, WHILE);
 
-    String message = condition(cluster, ConditionType.DISRUPTION_BLOCKED).message();
+    String message = cluster.status().problem(Reason.RESUMING).orElseThrow().message();
     assertThat(message).contains("fix demo-0-0");
     assertThat(message.contains("allow-data-loss")).as(message).isEqualTo(proposed);
 
     ScaleDowns.next(cluster.annotate("acko.io/allow-data-loss", "true"), WHILE);
 
-    assertThat(condition(cluster, ConditionType.DISRUPTION_BLOCKED).message())
+    assertThat(cluster.status().problem(Reason.RESUMING).orElseThrow().message())
         .as("the command is shown on request")
         .contains("allow-data-loss=test:demo-0-");
   }

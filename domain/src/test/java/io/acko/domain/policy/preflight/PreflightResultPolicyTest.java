@@ -8,10 +8,12 @@ import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.status.Headline;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -175,8 +177,9 @@ class PreflightResultPolicyTest {
     test.withMirroredStatefulSet().withPod(NO_IMAGE).withPodImage(test.cluster.spec().image());
 
     assertThat(test.steps()).isEmpty();
-    assertThat(warnings(test.reconcile()).toString())
-        .contains("absent:1", "spec.lifecycle.preflight");
+    assertThat(warnings(test.reconcile()).toString()).contains("absent:1");
+    assertThat(Headline.lastResorts(test.cluster.status()))
+        .containsExactly(LastResort.SKIP_PREFLIGHT);
   }
 
   @Test
@@ -189,7 +192,9 @@ class PreflightResultPolicyTest {
             "aerospike-server", "Error", 1, "CRITICAL (misc): can't connect to /dev/log: 111");
 
     assertThat(test.withPod(noSocket).steps()).isEmpty();
-    assertThat(warnings(test.reconcile()).toString()).contains("concerns only the preflight pod");
+    assertThat(warnings(test.reconcile()).toString()).contains("/dev/log");
+    assertThat(Headline.lastResorts(test.cluster.status()))
+        .containsExactly(LastResort.SKIP_PREFLIGHT);
   }
 
   @Test
@@ -213,8 +218,9 @@ class PreflightResultPolicyTest {
     assertThat(warnings(test.withPod(PodProblem.terminated("a", "Error", 1, "")).reconcile()))
         .singleElement()
         .asString()
-        .contains("spec.lifecycle.preflight")
         .doesNotContain("kubectl logs");
+    assertThat(Headline.lastResorts(test.cluster.status()))
+        .containsExactly(LastResort.SKIP_PREFLIGHT);
   }
 
   private static List<ClusterEvent> warnings(ReconcileResult result) {

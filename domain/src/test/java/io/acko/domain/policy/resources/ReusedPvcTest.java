@@ -104,7 +104,7 @@ class ReusedPvcTest {
     assertThat(steps(cluster)).isEmpty();
     assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(2);
     assertThat(StalePvcCheck.blocker(cluster.observed(), Rack.IMPLICIT, 2))
-        .hasValueSatisfying(why -> assertThat(why).contains("cannot be wiped", "Delete the PVC"));
+        .hasValueSatisfying(why -> assertThat(why).contains("cannot be wiped", "delete the PVC"));
   }
 
   /** Returns a cluster scaling from two to three pods, with a stale PVC for the third. */

@@ -76,7 +76,7 @@ class LostPodPolicyTest {
 
     assertThat(UnwatchedResourceQuery.of(cluster.observed()).healthOf()).containsExactly("c");
     assertThat(ScaleDowns.next(cluster, LONG)).isEmpty();
-    assertThat(ready(cluster)).contains("kubectl taint node c");
+    assertThat(cluster.status().problems().toString()).contains("kubectl taint node c");
   }
 
   @Test
@@ -225,7 +225,9 @@ class LostPodPolicyTest {
     TestCluster cluster = node(pending("other"), State.UNREACHABLE, true);
 
     assertThat(ScaleDowns.next(cluster, LONG)).isEmpty();
-    assertThat(ready(cluster)).contains("Kubernetes node c", "localStorageClasses", "pvc/" + PVC);
+    assertThat(ready(cluster)).contains("Kubernetes node c");
+    assertThat(cluster.status().problems().toString())
+        .contains("localStorageClasses", "pvc/" + PVC);
   }
 
   @Test

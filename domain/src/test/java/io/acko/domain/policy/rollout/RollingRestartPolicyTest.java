@@ -342,7 +342,8 @@ class RollingRestartPolicyTest {
     cluster.withSpec(Clusters.spec(3));
 
     assertThat(takenWithin(cluster, Duration.ofMinutes(5))).isEmpty();
-    assertThat(cluster.status().phaseReason()).contains("demo-0-2 formed a separate cluster");
+    assertThat(cluster.status().problems().toString())
+        .contains("demo-0-2 formed a separate cluster");
     cluster.accept(Loss.onlyOn(List.of("demo-0-2")), "test");
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-0-2");
   }

@@ -274,7 +274,7 @@ class ScaleDownPolicyTest {
     cluster.pod("demo-1-3").down("CrashLoopBackOff");
     cluster.joined("5EEE").withSpec(inOneRack(3, TestCluster.oneRack()));
     assertThat(next(cluster, Duration.ofMinutes(10))).isEmpty();
-    assertThat(cluster.status().phaseReason()).contains("maxIgnorablePods");
+    assertThat(cluster.status().problems().toString()).contains("maxIgnorablePods");
 
     cluster.withSpec(inOneRack(3, TestCluster.oneRack().with("maxIgnorablePods", JsonValue.of(1))));
     assertThat(rescale(cluster).replicas()).isEqualTo(3);

@@ -110,7 +110,7 @@ class SurplusPodPolicyTest {
   void keepsPendingPodsWhosePredecessorsMayHaveReceivedPartitions() {
     TestCluster cluster = withRevertedScaleUp("ABC", Duration.ofMinutes(2), pvc -> pvc);
     assertThat(scaledTo(cluster)).isEmpty();
-    assertThat(cluster.status().phaseReason()).contains("demo-0-4", "maxIgnorablePods");
+    assertThat(cluster.status().problems().toString()).contains("demo-0-4", "maxIgnorablePods");
   }
 
   @Test
@@ -118,7 +118,8 @@ class SurplusPodPolicyTest {
     TestCluster cluster = withRevertedScaleUp("ABC", Duration.ofMinutes(2), pvc -> pvc);
     for (int limit = 0; limit < 2; limit++) {
       assertThat(scaledTo(ignoring(cluster, limit))).isEmpty();
-      assertThat(cluster.status().phaseReason()).contains("spec.rackConfig.maxIgnorablePods: 2");
+      assertThat(cluster.status().problems().toString())
+          .contains("spec.rackConfig.maxIgnorablePods: 2");
     }
     assertThat(scaledTo(ignoring(cluster, 2))).containsExactly(4);
   }

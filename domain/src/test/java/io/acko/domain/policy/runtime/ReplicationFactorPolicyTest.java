@@ -13,7 +13,7 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Reason;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
 import java.util.List;
@@ -157,7 +157,7 @@ class ReplicationFactorPolicyTest {
     TestCluster cluster = changing();
     cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
     assertThat(steps(cluster)).isEmpty();
-    assertThat(cluster.status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow().message())
+    assertThat(cluster.status().problem(Reason.REPLICATION_FACTOR_UNKNOWN).orElseThrow().message())
         .contains("demo-0-1 is running but not ready", "kubectl delete pod demo-0-1")
         .doesNotContain("demo-0-0", "demo-0-2");
     cluster.without("demo-0-1");

@@ -29,7 +29,7 @@ class DataLossGuardPolicyTest {
   void blocksRemovalOfNonEmptyNamespaceUntilOverridden() {
     TestCluster cluster = running(MEMORY).withUnappliedSpec(spec("tset", MEMORY));
     assertThat(cluster.reconcile().plan().steps()).isEmpty();
-    assertThat(cluster.status().phaseReason())
+    assertThat(cluster.status().problems().toString())
         .contains("namespace test", DataLossOverride.ANNOTATION);
 
     cluster.podNames().forEach(pod -> cluster.pod(pod).unreachable());

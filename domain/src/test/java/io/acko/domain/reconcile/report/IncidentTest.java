@@ -2,7 +2,10 @@ package io.acko.domain.reconcile.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.SafeAdvice;
 import io.acko.domain.TestCluster;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.KubernetesNodeHealth;
@@ -31,6 +34,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks what an on-call engineer is told in an incident. */
 class IncidentTest {
@@ -98,9 +102,15 @@ class IncidentTest {
         .extracting(Problem::reason)
         .containsExactly(Reason.RECORDS_UNAVAILABLE, Reason.KUBERNETES_NODE_DOWN);
     assertThat(headline.message()).contains("worker-2");
+    assertThat(cluster.status().conditionList())
+        .allSatisfy(condition -> assertThat(condition.message()).hasSizeLessThan(300));
+    assertThat(Headline.lastResorts(cluster.status()))
+        .singleElement()
+        .asString()
+        .contains("kubectl taint node worker-2");
     assertThat(cluster.status().problems())
         .filteredOn(Problem::needsPerson)
-        .extracting(Problem::action)
+        .extracting(problem -> LastResort.omit(problem.action()))
         .containsOnly(headline.action().orElseThrow());
     assertThat(warnings())
         .containsExactly("RecordsUnavailable", "KubernetesNodeDown", "MemberUnreachable");
@@ -232,5 +242,67 @@ class IncidentTest {
 
     assertThat(headline().state()).isEqualTo(State.UPDATING);
     assertThat(cluster.status().problem(Reason.NODES_LOST)).isPresent();
+  }
+
+  @ParameterizedTest
+  @EnumSource(Reason.class)
+  void everyReasonStartsWithASafeActionAndEndsWithItsLastResorts(Reason reason) {
+    String safe = LastResort.omit(reason.advice());
+    assertThat(safe).isNotBlank().doesNotContainPattern(SafeAdvice.DESTRUCTIVE);
+    assertThat(reason.advice()).startsWith(safe);
+    assertThat(LastResort.in(reason.advice())).noneMatch(one -> one.cost().isBlank());
+  }
+
+  @ParameterizedTest
+  @EnumSource(FailureReason.class)
+  void everyFailureHasSafeAdvice(FailureReason reason) {
+    assertThat(LastResort.omit(reason.advice() + reason.clusterAdvice()))
+        .doesNotContainPattern(SafeAdvice.DESTRUCTIVE);
+  }
+
+  @Test
+  void serversThatFormNoClusterPointToTheNetworkUntilTheyDo() {
+    cluster.without(POD).reporting("statistics/migrate_allowed", "false");
+    headline();
+    assertThat(cluster.status().problem(Reason.CLUSTER_NOT_FORMING)).isEmpty();
+
+    assertThat(headline().brief()).contains("demo-0-0, demo-0-2", "network");
+    cluster.forgetReadings();
+    assertThat(headline().action().orElseThrow()).contains("MTU");
+
+    cluster.reporting("statistics/migrate_allowed", "true");
+    assertThat(headline().text()).doesNotContain("network");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "statistics/cluster_key, ABC",
+    "service/min-cluster-size, 4",
+    "statistics/cluster_duplicate_nodes, A1",
+    "namespace/test/replication-factor, 3"
+  })
+  void networkIsNotBlamedIfTheServerShowsProgressOrAnotherCause(String fact, String value) {
+    cluster.pod(POD).responses().set("statistics/migrate_allowed", "false");
+    headline();
+    cluster.pod(POD).responses().set(fact, value);
+    assertThat(headline().text()).doesNotContain("network");
+  }
+
+  @Test
+  void survivorsAreNotCalledSplitWhileThereIsNoCluster() {
+    headline();
+    cluster.pod(POD).joining();
+    cluster
+        .reporting("statistics/cluster_size", "0")
+        .reporting("statistics/migrate_allowed", "false");
+    assertThat(headline().message()).contains(POD);
+    assertThat(cluster.status().problem(Reason.MEMBER_SPLIT)).isEmpty();
+  }
+
+  @Test
+  void killLeavesTheHeadlineOnceTheServerRespondsAgain() {
+    headline();
+    cluster.pod(POD).failing(exit("Error", 137, "")).joining();
+    assertThat(headline().text()).contains(POD, "rejoining").doesNotContain("Killed");
   }
 }

@@ -107,6 +107,27 @@ class ServiceProblemsTest {
     assertThat(alarms()).doesNotContain(Reason.HOT_KEY, Reason.TTL_WRITES_REFUSED);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "client_write_timeout=10, true",
+    "batch_sub_write_timeout=10, true",
+    "client_udf_timeout=10, true",
+    "client_write_timeout=9, false",
+    "client_write_timeout=50 client_write_success=950, true",
+    "client_write_timeout=50 client_write_success=951, false",
+    "client_write_timeout=900 statistics/cluster_key=ABC, false"
+  })
+  void manyWriteTimeoutsInAStableClusterWarnForFiveMinutes(String values, boolean warns) {
+    report("client_write_timeout=0 client_write_success=0");
+    report(values);
+    assertThat(alarms().contains(Reason.WRITES_TIME_OUT)).isEqualTo(warns);
+    ClusterStatus before = cluster.status();
+    report(values);
+    assertThat(cluster.status()).usingRecursiveComparison().isEqualTo(before);
+    report(values, Duration.ofMinutes(4));
+    assertThat(alarms()).doesNotContain(Reason.WRITES_TIME_OUT);
+  }
+
   @Test
   void batchThatAClientAbandonsIsNoAlarm() {
     report("service/batch-max-requests=5000 statistics/batch_index_error=0");

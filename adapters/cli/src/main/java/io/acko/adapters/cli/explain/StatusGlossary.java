@@ -3,6 +3,7 @@ package io.acko.adapters.cli.explain;
 import io.acko.adapters.ui.text.SpellingSuggestions;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.status.Reason;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +37,7 @@ final class StatusGlossary {
               .formatted(
                   reason.category().severity().text(), reason.category().condition().text()));
       meanings.putIfAbsent(reason.text() + ".meaning", reason.meaning());
-      meanings.putIfAbsent(reason.text() + ".fix", reason.action());
+      meanings.putIfAbsent(reason.text() + ".fix", reason.advice());
     }
     for (FailureReason reason : FailureReason.values()) {
       kinds.putIfAbsent(reason.text(), "a reason why a reconcile failed");
@@ -77,7 +78,12 @@ final class StatusGlossary {
 
   /** Returns the recommended action for a term. */
   String fix(String word) {
-    return meanings.getProperty(word + ".fix", "");
+    return LastResort.omit(meanings.getProperty(word + ".fix", ""));
+  }
+
+  /** Returns the destructive ways out for a term. */
+  List<LastResort> lastResorts(String word) {
+    return LastResort.in(meanings.getProperty(word + ".fix", ""));
   }
 
   /** Prints the description. Returns false if the term is unknown. */
@@ -89,6 +95,10 @@ final class StatusGlossary {
     writer.title(word, kind);
     writer.entry("meaning", meaning(word));
     writer.entry("fix", fix(word));
+    for (LastResort one : lastResorts(word)) {
+      writer.entry("way out", one.step());
+      writer.entry("cost", one.cost());
+    }
     return true;
   }
 

@@ -7,6 +7,7 @@ import io.acko.application.port.kubernetes.ClusterReader.Event;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.ClusterEvent;
@@ -40,8 +41,6 @@ public final class StatusPrinter {
   private static final int MAX_EVENTS = 8;
   private static final int HASH_LENGTH = 8;
   private static final int NARROW_COLUMNS = 5;
-  private static final int HEADLINE_WIDTH = 88;
-  private static final int LINES_BEFORE_ACTION = 3;
 
   private final JsonObject metadata;
   private final JsonObject stored;
@@ -96,6 +95,7 @@ public final class StatusPrinter {
       conditions(out);
       events(out);
     }
+    lastResorts(out);
     out.flush();
   }
 
@@ -121,7 +121,8 @@ public final class StatusPrinter {
     if (headline.shown().isEmpty()) {
       entry(out, "phase", hasStatus() ? phase + ": " + ProgressPrinter.reason(status) : phase);
     } else {
-      problem(out, headline);
+      entry(out, "problem", headline.message());
+      entry(out, "action", headline.action().orElseThrow());
       // Omit the phase Completed. Next to a problem, it would suggest that the problem has ended.
       boolean completed = status.phase().equals(Optional.of(ClusterPhase.COMPLETED));
       entry(
@@ -135,7 +136,7 @@ public final class StatusPrinter {
       entry(
           out,
           problem.needsPerson() ? "also" : "note",
-          problem.reason().text() + ": " + problem.message());
+          problem.reason().text() + ": " + LastResort.omit(problem.message()));
     }
     String generation = metadata.text("generation").orElse("");
     if (!hasStatus()) {
@@ -178,18 +179,18 @@ public final class StatusPrinter {
         });
   }
 
-  /**
-   * Prints the message of the problem and then the recommended action. If the message is long, the
-   * action comes first. The message is never shortened, because any part of it may name the cause.
-   */
-  private static void problem(TextWriter out, Headline headline) {
-    String action = headline.action().orElseThrow();
-    if (TextWriter.wrap(headline.message(), HEADLINE_WIDTH).size() > LINES_BEFORE_ACTION) {
-      entry(out, "action", action);
-      entry(out, "problem", headline.message());
-    } else {
-      entry(out, "problem", headline.message());
-      entry(out, "action", action);
+  /** Prints the destructive ways out. */
+  private void lastResorts(TextWriter out) {
+    List<LastResort> all = Headline.lastResorts(status);
+    if (all.isEmpty()) {
+      return;
+    }
+    out.blank();
+    out.line("Last resorts, if nothing above helps:");
+    for (LastResort one : all) {
+      out.blank();
+      entry(out, "way out", one.step());
+      entry(out, "cost", one.cost());
     }
   }
 
@@ -354,7 +355,7 @@ public final class StatusPrinter {
    */
   private String shortened(String message) {
     return status.breaker().state() instanceof BreakerOpenState open && !open.message().isEmpty()
-        ? message.replace(open.message(), "(see the problem above)")
+        ? message.replace(LastResort.omit(open.message()), "(see the problem above)")
         : message;
   }
 

@@ -70,10 +70,13 @@ class RestartWaiterTest {
   void reportsRestartThatWouldLoseTheLastReplica() {
     cluster.spec().replicationFactor(1).pvcs(false);
 
-    assertResult(restart(), 4, "is blocked (LastReplica)");
+    var result = restart();
+
+    assertResult(result, 4, "is blocked (LastReplica)");
+    assertThat(result.toString()).contains("allow-data-loss=test@");
     assertThat(out.toString())
-        .contains("may hold the only", "allow-data-loss=test@")
-        .doesNotContain("...");
+        .contains("may hold the only")
+        .doesNotContain("...", "allow-data-loss");
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.acko.adapters.cli.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.failure.LastResort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,18 @@ class TroubleshootingPageTest {
       Look up the condition, phase or reason below. A condition that only reports a problem is absent while there is none.
       In an incident, start from [your symptom](../troubleshooting/README.md). See also [Events](events.md) and
       [Circuit breaker](../guide/circuit-breaker.md).
+      """;
+
+  private static final String LAST_RESORTS =
+      """
+
+      ## Last resorts
+
+      These ways out can lose data or skip a safety check, so try the action above first.
+      `acko status` ends with those that apply to your cluster, and shows their commands.
+
+      | Name | Way out | Cost |
+      | --- | --- | --- |
       """;
 
   @Test
@@ -64,6 +77,13 @@ class TroubleshootingPageTest {
                 .append(capitalize(kind.replaceFirst("^a ", "")))
                 .append("\n\n| Name | Meaning | Action |\n| --- | --- | --- |\n")
                 .append(rows));
+    page.append(LAST_RESORTS);
+    for (String term : terms.kinds().keySet()) {
+      for (LastResort one : terms.lastResorts(term)) {
+        page.append(
+            "| `" + term + "` | " + sentence(one.step()) + " | " + sentence(one.cost()) + " |\n");
+      }
+    }
     return page.toString();
   }
 

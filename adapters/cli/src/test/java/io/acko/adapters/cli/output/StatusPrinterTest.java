@@ -7,6 +7,7 @@ import io.acko.adapters.crd.yaml.PrettyJson;
 import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.port.kubernetes.ClusterReader.Event;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.ClusterEvent.Severity;
@@ -104,18 +105,21 @@ class StatusPrinterTest {
   }
 
   @Test
-  void longErrorIsCompleteAndLeavesTheActionOnTheFirstFiveLines() throws InvalidYamlException {
+  void printsTheWholeProblemThenItsActionAndTheLastResortsAtTheEnd() throws InvalidYamlException {
     String yaml =
-        "status: {problems: [{reason: BackupFailed, action: check the endpoint, message: %s}]}"
-            .formatted("request failed ".repeat(20) + "refused" + " and retried".repeat(20));
+        "status: {problems: [{reason: BackupFailed, action: 'check the endpoint%s', message: %s}]}"
+            .formatted(
+                LastResort.offer("erase it", "all records"),
+                "request failed ".repeat(20) + "refused" + " and retried".repeat(20));
     JsonObject object = YamlCodec.read("acko", yaml).getFirst().object();
     String text =
         text(
             new ClusterReport(object, EVENTS, new Reading.Known<>(List.of()), NODES, Map.of()),
             false);
 
-    assertThat(String.join(" ", text.lines().limit(5).toList())).contains("check the endpoint");
-    assertThat(text).contains("refused");
+    assertThat(text)
+        .containsSubsequence("refused", "check the endpoint", "pods", "erase it", "all records")
+        .containsOnlyOnce("erase it");
   }
 
   private static String text(ClusterReport report) {

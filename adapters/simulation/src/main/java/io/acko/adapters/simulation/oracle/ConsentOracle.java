@@ -19,7 +19,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.status.Condition;
+import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.time.Instant;
@@ -160,30 +160,30 @@ public final class ConsentOracle implements Oracle, MeshListener {
     // The command repeats the entries that the user has already accepted.
     List<String> accepted =
         List.of(cluster.annotation(DataLossOverride.ANNOTATION).orElse("").split("[,@]", -1));
-    for (Condition condition : cluster.clusterStatus().conditionList()) {
-      Matcher request = REQUEST.matcher(condition.message());
+    for (Problem problem : cluster.clusterStatus().problems()) {
+      Matcher request = REQUEST.matcher(problem.message());
       if (request.find()) {
         List<String> names = List.of(request.group(1).split(",", -1));
         names.stream()
             .filter(name -> !accepted.contains(name) || accepted.containsAll(names))
             .map(entry -> entry.split(":", -1)[0])
-            .filter(name -> !refusesDrainsForOneReplica(cluster, condition, name))
-            .forEach(name -> requests.put(name, condition.message()));
+            .filter(name -> !refusesDrainsForOneReplica(cluster, problem, name))
+            .forEach(name -> requests.put(name, problem.message()));
       }
     }
     return requests;
   }
 
   /**
-   * Returns whether the condition refuses drains because the spec has a replication factor of 1.
-   * That factor can take effect at any time, so drains must be refused in advance. The factor does
-   * not justify a request for consent to a restart, because the operator restarts the pods before
-   * it sets the factor.
+   * Returns whether the problem refuses drains because the spec has a replication factor of 1. That
+   * factor can take effect at any time, so drains must be refused in advance. The factor does not
+   * justify a request for consent to a restart, because the operator restarts the pods before it
+   * sets the factor.
    */
   private static boolean refusesDrainsForOneReplica(
-      StoredObject cluster, Condition condition, String namespace) {
+      StoredObject cluster, Problem problem, String namespace) {
     JsonObject spec = ExpectedState.document(cluster);
-    return condition.reason().equals(Reason.EVICTION_WOULD_LOSE_DATA.text())
+    return problem.reason() == Reason.EVICTION_WOULD_LOSE_DATA
         && number(spec, "size") > 1
         && spec.objects("aerospikeConfig", "namespaces")
             .anyMatch(one -> one.has("name", namespace) && number(one, "replication-factor") == 1);

@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.scenario.timeline.ClusterSample;
 import io.acko.adapters.simulation.scenario.timeline.ObservedProblem;
 import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 import io.acko.adapters.simulation.scenario.timeline.StatusSample;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
@@ -38,13 +39,6 @@ public record ScenarioVerdict(Outcome outcome, String figures, List<String> note
    */
   private static final Pattern COMMAND_WITH_ID =
       Pattern.compile("run: kubectl annotate --overwrite -n \\S+ asc \\S+ [^\\s;]+");
-
-  /**
-   * Matches the part of a message that explains how to consent to a data loss. It is removed from
-   * the notes, because the simulation has not tested that advice.
-   */
-  private static final Pattern CONSENT_ADVICE =
-      Pattern.compile("Allow one eviction .*?(?=Cause: )|; to accept the data loss, [^;]*");
 
   /** From best to worst. The exit codes are those of {@code acko plan}. */
   public enum Outcome {
@@ -141,9 +135,10 @@ public record ScenarioVerdict(Outcome outcome, String figures, List<String> note
         outcome, figures, notes.stream().map(ScenarioVerdict::withoutConsentAdvice).toList());
   }
 
+  /** Omits the last resorts, because the simulation has not tested that advice. */
   private static String withoutConsentAdvice(String text) {
     return COMMAND_WITH_ID
-        .matcher(CONSENT_ADVICE.matcher(text).replaceAll(""))
+        .matcher(LastResort.omit(text))
         .replaceAll("run the command that the real cluster's status shows");
   }
 

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.oracle.Sizing;
 import io.acko.adapters.simulation.oracle.Sizing.Setting;
+import io.acko.domain.failure.LastResort;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -24,7 +25,7 @@ record CapacityAdvice(String text) {
    */
   static List<CapacityAdvice> in(String message) {
     return SEPARATOR
-        .splitAsStream(message)
+        .splitAsStream(LastResort.omit(message))
         .filter(text -> EDIT.matcher(text).find() || COMMAND.matcher(text).find())
         .filter(text -> !text.contains("onPlannedRestart"))
         .map(CapacityAdvice::new)

@@ -11,6 +11,7 @@ import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -75,10 +76,10 @@ public final class DataLossApprovals implements StoreChange.Listener {
         .filter(cluster -> cluster.clusterStatus().observedGeneration() == cluster.generation())
         .flatMap(
             cluster ->
-                cluster.clusterStatus().conditionList().stream()
+                cluster.clusterStatus().problems().stream()
                     // The user consents to changes of the spec, not to drains.
-                    .filter(condition -> !condition.reason().equals("EvictionWouldLoseData"))
-                    .flatMap(condition -> COMMAND.matcher(condition.message()).results())
+                    .filter(problem -> problem.reason() != Reason.EVICTION_WOULD_LOSE_DATA)
+                    .flatMap(problem -> COMMAND.matcher(problem.message()).results())
                     .map(match -> match.group(1))
                     .limit(1)
                     .filter(

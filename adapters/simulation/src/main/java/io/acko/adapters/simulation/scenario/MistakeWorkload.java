@@ -24,7 +24,6 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
@@ -316,8 +315,8 @@ final class MistakeWorkload {
     StoredObject cluster = env.user().cluster().orElseThrow();
     ClusterStatus status = cluster.clusterStatus();
     boolean asksForConsent =
-        status.trueCondition(ConditionType.DISRUPTION_BLOCKED).stream()
-            .filter(one -> !one.reason().equals(Reason.EVICTION_WOULD_LOSE_DATA.text()))
+        status.problems().stream()
+            .filter(one -> one.reason() != Reason.EVICTION_WOULD_LOSE_DATA)
             .anyMatch(one -> one.message().contains(DataLossOverride.ANNOTATION));
     boolean isInvalid =
         status.breaker().state() instanceof BreakerOpenState open

@@ -8,6 +8,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Simulates a user who waits until the status stops changing, and then follows the advice in it. If
@@ -25,7 +27,7 @@ final class StatusFollower {
   private static final Duration READ_INTERVAL = Duration.ofMinutes(2);
   private static final Duration PVC_INTERVAL = Duration.ofSeconds(20);
   private static final Pattern STALE_PVC =
-      Pattern.compile("PVC (\\S+) holds stale data[^.]*\\. Delete the PVC");
+      Pattern.compile("PVC (\\S+) holds stale data.*Last resort: delete PVC \\1");
   private static final Pattern IGNORABLE =
       Pattern.compile("(?:raising|loss with) (spec\\.rackConfig\\.maxIgnorablePods)");
   private static final Pattern NODE =
@@ -52,8 +54,10 @@ final class StatusFollower {
         .ifPresent(
             cluster -> {
               String text =
-                  cluster.clusterStatus().conditions().values().stream()
-                      .map(Condition::message)
+                  Stream.concat(
+                          cluster.clusterStatus().conditionList().stream().map(Condition::message),
+                          cluster.clusterStatus().problems().stream()
+                              .map(problem -> problem.message() + "; " + problem.action()))
                       .collect(Collectors.joining("\n"));
               if (text.equals(previous)) {
                 follow(text);
@@ -141,7 +145,7 @@ final class StatusFollower {
    * </ul>
    */
   void decideScaleDowns(BooleanSupplier lostRecords) {
-    String reason = blocked().map(Condition::reason).orElse("");
+    String reason = blocked().map(problem -> problem.reason().text()).orElse("");
     if (reason.equals("ScaleDownRolledBack") && lostRecords.getAsBoolean()) {
       for (boolean paused : List.of(true, false)) {
         env.user()
@@ -158,11 +162,14 @@ final class StatusFollower {
     env.engine().after(READ_INTERVAL, () -> decideScaleDowns(lostRecords));
   }
 
-  private Optional<Condition> blocked() {
+  private Optional<Problem> blocked() {
     return env.user()
         .cluster()
         .flatMap(
-            cluster -> cluster.clusterStatus().trueCondition(ConditionType.DISRUPTION_BLOCKED));
+            cluster ->
+                cluster.clusterStatus().problems().stream()
+                    .filter(problem -> problem.condition() == ConditionType.DISRUPTION_BLOCKED)
+                    .findFirst());
   }
 
   /**

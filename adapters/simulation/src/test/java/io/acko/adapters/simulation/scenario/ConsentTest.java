@@ -10,14 +10,11 @@ import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition;
-import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -170,28 +167,14 @@ class ConsentTest {
 
     cluster.edit(spec -> spec.protoFdMax(14_000)).advance(SETTLE_TIME);
 
-    assertThat(
-            cluster
-                .status()
-                .trueCondition(ConditionType.DISRUPTION_BLOCKED)
-                .orElseThrow()
-                .message())
-        .contains("to accept the data loss");
+    assertThat(cluster.status().problems().toString()).contains("to accept the data loss");
   }
 
   private static ClusterStatus askingForConsent(ClusterStatus status) {
-    SortedMap<ConditionType, Condition> conditions = new TreeMap<>(status.conditions());
-    conditions.put(
-        ConditionType.DISRUPTION_BLOCKED,
-        new Condition(
-            ConditionType.DISRUPTION_BLOCKED,
-            Condition.Status.TRUE,
-            "LastReplica",
-            new DataLossOverride(SimulationEnvironment.CLUSTER, "", "0", List.of())
-                .hint(List.of("test"), DataLossOverride.Loss.RECORDS),
-            status.observedGeneration(),
-            Instant.EPOCH));
-    return status.toBuilder().conditions(conditions).build();
+    String offer =
+        new DataLossOverride(SimulationEnvironment.CLUSTER, "", "0", List.of())
+            .offer(List.of("test"), DataLossOverride.Loss.RECORDS);
+    return status.toBuilder().problems(List.of(new Problem(Reason.LAST_REPLICA, offer))).build();
   }
 
   private void begin() {

@@ -30,7 +30,7 @@ class HangingServerTest {
 
     cluster.edit(spec -> spec.replicationFactor(3)).advance(Duration.ofMinutes(5));
 
-    assertThat(cluster.status().phaseReason())
+    assertThat(cluster.status().problems().toString())
         .contains("demo-0-1 is running but not ready", "kubectl delete pod demo-0-1");
     assertThat(factors()).doesNotContain("3");
 

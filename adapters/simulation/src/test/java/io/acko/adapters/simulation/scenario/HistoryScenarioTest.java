@@ -15,6 +15,7 @@ import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Copies;
 import io.acko.domain.status.FaultTolerance;
+import io.acko.domain.status.Headline;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
@@ -302,7 +303,7 @@ class HistoryScenarioTest {
     NodeFaults machines = new NodeFaults(cluster.env());
     assertThat(machines.drain(cluster.env().user().pods().getFirst())).isFalse();
 
-    String message = blocked().message();
+    String message = Headline.lastResorts(cluster.status()).getFirst().step();
     new ResourceFixtures(cluster.env())
         .annotate(DataLossOverride.ANNOTATION, message.substring(message.lastIndexOf('=') + 1));
     cluster.advance(Duration.ofSeconds(10));

@@ -182,7 +182,7 @@ class PreflightTest {
     apply();
 
     assertThat(readyPods()).isEqualTo(original);
-    assertThat(cluster.status().lastReconcileError())
+    assertThat(cluster.status().problems().toString())
         .contains("no bare pods", "set spec.lifecycle.preflight to false");
 
     cluster.spec().preflight(false);

@@ -7,12 +7,10 @@ import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition;
-import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -56,21 +54,15 @@ class StatusFollowerTest {
     // Any edit makes the operator write its status.
     cluster.edit(spec -> spec.paused(true)).advance(Duration.ofSeconds(10));
 
-    assertThat(cluster.isTrue(ConditionType.DISRUPTION_BLOCKED)).isTrue();
+    assertThat(cluster.status().problem(Reason.CAPACITY_THRESHOLD)).isPresent();
     assertThat(user.hasAdviceToFollow()).as(situation).isEqualTo(follows);
   }
 
   private static ClusterStatus waiting(ClusterStatus status) {
-    SortedMap<ConditionType, Condition> conditions = new TreeMap<>(status.conditions());
-    conditions.put(
-        ConditionType.DISRUPTION_BLOCKED,
-        new Condition(
-            ConditionType.DISRUPTION_BLOCKED,
-            Condition.Status.TRUE,
-            "CapacityThreshold",
-            "records are evicted when deleted records return; set evict-used-pct to 65",
-            status.observedGeneration(),
-            Instant.EPOCH));
-    return status.toBuilder().conditions(conditions).build();
+    Problem wait =
+        new Problem(
+            Reason.CAPACITY_THRESHOLD,
+            "records are evicted when deleted records return; set evict-used-pct to 65");
+    return status.toBuilder().problems(List.of(wait)).build();
   }
 }

@@ -5,6 +5,7 @@ import io.acko.adapters.ui.text.RelativeTime;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -171,7 +172,13 @@ final class ClusterView {
     for (Problem problem : headline.others(status)) {
       highlights.add(
           highlight(
-              problem.needsPerson() ? "also" : "note", problem.message(), problem.condition()));
+              problem.needsPerson() ? "also" : "note",
+              LastResort.omit(problem.message()),
+              problem.condition()));
+    }
+    for (LastResort one : Headline.lastResorts(status)) {
+      highlights.add(
+          new Highlight("last resort", Redaction.of(one.step() + "; cost: " + one.cost()), ""));
     }
     return highlights;
   }
