@@ -38,7 +38,7 @@ class CausesTableTest {
     StatusGlossary terms = new StatusGlossary();
     Stream<String> advice =
         Stream.concat(
-            terms.kinds().keySet().stream().map(terms::fix),
+            terms.kinds().keySet().stream().map(term -> terms.fix(term) + terms.lastResorts(term)),
             Stream.of(FailureReason.values()).map(RemediationHints::forCluster));
 
     assertThat(advice)
