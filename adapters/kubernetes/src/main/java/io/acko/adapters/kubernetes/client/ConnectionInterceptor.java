@@ -10,8 +10,11 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URLEncoder;
 import java.net.UnknownHostException;
+import java.security.SignatureException;
 import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateExpiredException;
+import java.security.cert.PKIXReason;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -97,7 +100,7 @@ final class ConnectionInterceptor implements Interceptor {
       // one.
       case UnknownHostException _ ->
           "cannot resolve the host name " + message.replaceAll(": .*", "");
-      case CertPathBuilderException _ ->
+      case Throwable _ when isUnknownAuthority(root) ->
           "the server's certificate is signed by an unknown authority; check certificate-authority of "
               + cluster;
       case SSLPeerUnverifiedException _ ->
@@ -135,6 +138,17 @@ final class ConnectionInterceptor implements Interceptor {
           .body(ResponseBody.create(JsonPrinter.print(status), MediaType.get("application/json")))
           .build();
     }
+  }
+
+  /**
+   * The JDK reports other errors if the trusted CA has the right name but another key. That is the
+   * usual case, because most Kubernetes clusters give their CA the same name.
+   */
+  private static boolean isUnknownAuthority(Throwable root) {
+    return root instanceof CertPathBuilderException
+        || root instanceof SignatureException
+        || (root instanceof CertPathValidatorException invalid
+            && PKIXReason.NO_TRUST_ANCHOR.equals(invalid.getReason()));
   }
 
   private static Headers.Builder impersonation(KubeconfigEntry user) {

@@ -35,6 +35,8 @@ class KubernetesClientsTest {
   @BeforeAll
   static void start() throws Exception {
     server = new EchoServer(folder);
+    // A recreated Kubernetes cluster has a CA with the same name and another key.
+    new EchoServer(Files.createDirectory(folder.resolve("old"))).close();
     Files.writeString(folder.resolve("token"), "from-file\n");
     Path plugin =
         Files.writeString(
@@ -65,6 +67,7 @@ class KubernetesClientsTest {
           tls-server-name: kubernetes                  | value=kubernetes
           tls-server-name: other                       | for other names (127.0.0.1, kubernetes)
           certificate-authority: RSA.crt               | unknown authority
+          certificate-authority: old/EC.crt            | unknown authority
           certificate-authority: ""                    | unknown authority
           certificate-authority: token                 | does not contain valid PEM
           certificate-authority: gone.crt              | gone.crt
