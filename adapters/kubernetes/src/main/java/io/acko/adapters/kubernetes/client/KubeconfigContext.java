@@ -1,5 +1,6 @@
 package io.acko.adapters.kubernetes.client;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.acko.adapters.crd.yaml.InvalidYamlException;
@@ -154,14 +155,19 @@ record KubeconfigContext(KubeconfigEntry cluster, KubeconfigEntry user, String n
 
   private static Stream<ParsedResource> parse(Path file) {
     try {
-      return YamlCodec.read(file.toString(), new String(Files.readAllBytes(file), UTF_8)).stream()
+      byte[] bytes = Files.readAllBytes(file);
+      // Windows PowerShell writes redirected output as UTF-16, with a byte order mark.
+      boolean isUtf16 = bytes.length > 0 && (bytes[0] == (byte) 0xFF || bytes[0] == (byte) 0xFE);
+      return YamlCodec.read(file.toString(), new String(bytes, isUtf16 ? UTF_16 : UTF_8)).stream()
           .limit(1);
     } catch (IOException _) {
       throw new IllegalStateException("the kubeconfig " + file + " is not a readable file");
     } catch (InvalidYamlException _) {
       // The parser's message quotes the invalid line, which may contain a token.
       throw new IllegalStateException(
-          file + " is not a valid kubeconfig; check it with: kubectl config view");
+          file
+              + " is not a valid kubeconfig: its YAML has an error or a repeated key; if kubectl accepts it,"
+              + " save the output of 'kubectl config view --raw --flatten' in a new file, and use that file");
     }
   }
 }

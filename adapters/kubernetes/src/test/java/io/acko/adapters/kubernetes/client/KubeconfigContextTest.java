@@ -82,6 +82,7 @@ class KubeconfigContextTest {
           cluster: here    | cluster: gone     | its cluster 'gone' is not defined
           user: here       | user: gone        | its user 'gone' is not defined
           name: there      | name: here        | defined more than once
+          namespace: team  | user: here        | kubectl config view --raw
           tokenFile: token | token: "s3cret" x | is not a valid kubeconfig
           """)
   void aMistakeSelectsNoOtherServerOrUser(String right, String wrong, String message)
@@ -93,6 +94,14 @@ class KubeconfigContextTest {
         .withMessageContainingAll(file, message)
         .withMessageNotContaining("s3cret")
         .withNoCause();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void aByteOrderMarkSelectsTheEncoding(String encoding) throws IOException {
+    Path file = Files.write(folder.resolve("config"), ("\uFEFF" + TWO_CONTEXTS).getBytes(encoding));
+
+    assertThat(inPod(file.toString()).namespace()).isEqualTo("team");
   }
 
   @Test
