@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Determines whether the records still fit after one change, such as the removal of a pod.
@@ -150,6 +151,36 @@ public record Assessment(
     return remedies.isEmpty()
         ? "neither a higher limit nor more pods would be enough, so add storage or delete records"
         : String.join(", or ", remedies);
+  }
+
+  /**
+   * Like {@link #advice()}, but does not ask for room that the spec already has.
+   *
+   * @param size the number of pods in the spec
+   * @param specified gives a node the limits of the spec
+   * @param restartsFirst whether the pods can restart before this change, which larger storage and
+   *     more memory require
+   */
+  public String advice(int size, UnaryOperator<NodeCapacity> specified, boolean restartsFirst) {
+    int added = change == Change.REMOVAL ? 0 : Math.max(0, size - before.layout().nodes().size());
+    boolean restarts = restartsFirst && (change == Change.START || before.allowsRestart());
+    UnaryOperator<Layout> withRoom =
+        layout ->
+            layout.nodes().isEmpty()
+                ? layout
+                : layout
+                    .withEach(node -> node.raisedTo(specified.apply(node), restarts))
+                    .withSize(layout.nodes().size() + added);
+    Assessment later =
+        new Assessment(
+            change,
+            situation,
+            before.with(withRoom.apply(before.layout())),
+            loads,
+            withRoom.apply(after));
+    return later.breaches().isEmpty()
+        ? "the spec already has enough room for this, once all its pods run and have its settings"
+        : later.advice();
   }
 
   /** Returns the part of a message that states when the breach would occur. */

@@ -156,6 +156,54 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSuppor
     return new ClusterCapacity(changed, layout, holds);
   }
 
+  /**
+   * Returns the cluster in which one copy of the namespace has at least these records and bytes.
+   */
+  public ClusterCapacity withAtLeast(String namespace, long records, double dataBytes) {
+    SortedMap<String, Load> grown = new TreeMap<>(loads);
+    grown.computeIfPresent(
+        namespace,
+        (_, load) -> {
+          double byRecords = records / Math.max(1, load.records());
+          double byBytes = dataBytes / Math.max(1, load.dataBytes());
+          return load.times(Math.max(1, Math.max(byRecords, byBytes)));
+        });
+    return new ClusterCapacity(grown, layout, holds);
+  }
+
+  /** Returns whether a rolling restart is possible with the present room. */
+  public boolean allowsRestart() {
+    return layout.nodes().stream()
+        .map(node -> whileAway(List.of(node.pod())))
+        .allMatch(
+            away ->
+                away.breaches().isEmpty()
+                    || (away.isHeld() && away.breaches(Limit.Outcome.EVICTS).isEmpty()));
+  }
+
+  /** Returns the cluster after its nodes have given records to the added nodes of the layout. */
+  ClusterCapacity rebalancedTo(Layout other) {
+    if (other.nodes().size() <= layout.nodes().size()) {
+      return with(other);
+    }
+    Layout thinned = other;
+    for (String name : loads.keySet()) {
+      double kept = other.share(name) / layout.share(name);
+      thinned =
+          thinned.withEach(
+              node ->
+                  node.withStorage(
+                      name,
+                      storage ->
+                          storage.withBlocks(
+                              storage
+                                  .blocks()
+                                  .thinnedTo(
+                                      storage.blocks().liveBytes() * kept, storage.limits()))));
+    }
+    return with(thinned);
+  }
+
   private Assessment assess(Assessment.Change change, String situation, Layout after) {
     return new Assessment(change, situation, this, loads, after);
   }

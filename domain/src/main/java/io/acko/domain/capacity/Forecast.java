@@ -74,6 +74,20 @@ public record Forecast(List<Usage> usages) {
         .toList();
   }
 
+  /**
+   * Returns the usages that are further from their limit in the other forecast, or have none there.
+   */
+  public List<Usage> relievedIn(Forecast other) {
+    return usages.stream()
+        .filter(
+            old ->
+                other.usages.stream()
+                    .noneMatch(
+                        usage ->
+                            usage.hasSameSubjectAs(old) && usage.ratio() * SAME >= old.ratio()))
+        .toList();
+  }
+
   /** Returns the limits that are newly reached, or exceeded further than in {@code before}. */
   List<Usage> worseThan(Forecast before) {
     return reached().stream()

@@ -8,6 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -113,5 +114,14 @@ public record Layout(List<NodeCapacity> nodes, Map<String, Integer> replicas) {
     long holders = nodes.stream().filter(node -> node.namespaces().containsKey(namespace)).count();
     int factor = replicas.getOrDefault(namespace, 1);
     return (double) factor / Math.max(factor, holders);
+  }
+
+  /** Adds nodes, or removes the last ones, until there are this many. */
+  public Layout withSize(int size) {
+    if (size <= nodes.size()) {
+      return new Layout(nodes.subList(0, size), replicas);
+    }
+    return withMore(
+        IntStream.rangeClosed(nodes.size() + 1, size).mapToObj(n -> "pod " + n).toList());
   }
 }

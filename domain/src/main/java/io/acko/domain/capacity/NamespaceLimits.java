@@ -177,6 +177,26 @@ public record NamespaceLimits(
     return new NamespaceLimits(medium, parts, totalBytes, inMemory, settings, changed);
   }
 
+  /** Takes the quotas of the other limits, and each threshold that is reached later there. */
+  NamespaceLimits raisedTo(NamespaceLimits other) {
+    Map<CapacitySetting, Long> raised = new TreeMap<>(settings);
+    raised.replaceAll(
+        (setting, value) ->
+            switch (setting) {
+              case AVAILABLE_LIMIT -> Math.min(value, other.get(setting));
+              case USED_LIMIT,
+                  SYSTEM_MEMORY_LIMIT,
+                  INDEXES_MEMORY_BUDGET,
+                  EVICT_USED,
+                  EVICT_INDEXES_MEMORY ->
+                  value == 0 ? value : Math.max(value, other.get(setting));
+              default -> value;
+            });
+    Map<String, Quota> merged = new TreeMap<>(quotas);
+    merged.putAll(other.quotas);
+    return new NamespaceLimits(medium, parts, totalBytes, inMemory, raised, merged);
+  }
+
   NamespaceLimits withAtLeast(long bytes) {
     return new NamespaceLimits(
         medium, parts, Math.max(totalBytes, bytes), inMemory, settings, quotas);

@@ -128,4 +128,22 @@ public record NodeCapacity(
   NodeCapacity withPodLimit(double bytes) {
     return new NodeCapacity(pod, id, namespaces, memory.withPodLimit(bytes), start);
   }
+
+  /**
+   * Takes each limit of the other node that gives more room; the sizes only if the node restarts.
+   */
+  NodeCapacity raisedTo(NodeCapacity other, boolean restarts) {
+    NodeCapacity raised =
+        restarts && other.memory.podLimitBytes() > memory.podLimitBytes()
+            ? withPodLimit(other.memory.podLimitBytes())
+            : this;
+    for (Map.Entry<String, NodeStorage> namespace : other.namespaces.entrySet()) {
+      NamespaceLimits desired = namespace.getValue().limits();
+      raised =
+          raised.withLimits(
+              namespace.getKey(),
+              limits -> limits.raisedTo(desired).withAtLeast(restarts ? desired.totalBytes() : 0));
+    }
+    return raised;
+  }
 }

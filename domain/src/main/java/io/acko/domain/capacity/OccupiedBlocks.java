@@ -36,6 +36,23 @@ public record OccupiedBlocks(double liveBytes, double overheadBytes) {
         data, Math.max(leastOverhead, Math.max(withPresentGaps, lasting) - data));
   }
 
+  /**
+   * Returns the blocks from which a forecast starts after a scale-up has left the node with this
+   * much data. The partitions that leave take the same part out of every block. If even the
+   * emptiest block stays above {@code defrag-lwm-pct}, no block is freed, and those partitions
+   * become gaps. Otherwise the blocks are returned unchanged, and {@link #migratedTo} estimates
+   * what is freed.
+   */
+  OccupiedBlocks thinnedTo(double data, NamespaceLimits limits) {
+    if (data >= liveBytes) {
+      return this;
+    }
+    double meanFill = liveBytes / (liveBytes + closedOverheadBytes(limits));
+    // The fills are assumed to be spread evenly around their mean, up to 1.
+    double leastFill = (2 * meanFill - 1) * data / liveBytes;
+    return leastFill < defragThreshold(limits) ? this : new OccupiedBlocks(data, bytes() - data);
+  }
+
   /** Returns the blocks after a cold start has loaded removed records, which were in the gaps. */
   OccupiedBlocks reviving(double deadBytes, NamespaceLimits limits) {
     return new OccupiedBlocks(
@@ -83,11 +100,15 @@ public record OccupiedBlocks(double liveBytes, double overheadBytes) {
    * and the default threshold, the mean is 0.72.
    */
   private static double fillWhenOverwritten(double whenWritten, NamespaceLimits limits) {
-    CapacitySetting setting = CapacitySetting.DEFRAG_THRESHOLD;
-    double threshold = limits.settings().getOrDefault(setting, setting.defaultValue()) / 100.0;
+    double threshold = defragThreshold(limits);
     if (threshold <= 0 || threshold >= whenWritten) {
       return whenWritten;
     }
     return (whenWritten - threshold) / StrictMath.log(whenWritten / threshold);
+  }
+
+  private static double defragThreshold(NamespaceLimits limits) {
+    CapacitySetting setting = CapacitySetting.DEFRAG_THRESHOLD;
+    return limits.settings().getOrDefault(setting, setting.defaultValue()) / 100.0;
   }
 }

@@ -7,13 +7,19 @@ import io.acko.domain.spec.ShellWord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Finds the advice to give when a change is blocked because the records would not fit.
+ * Finds the edits that make room, for a change that is blocked because the records would not fit,
+ * or for a cluster that lacks {@link Headroom}.
  *
  * <p>It tries more pods, higher limits, larger storage and a restart with empty storage (a refill).
  * It repeats the forecast for each candidate, and suggests the smallest value with which the
@@ -33,6 +39,7 @@ final class Remedies {
   private static final String WAIT = "wait until then";
   private static final String REVERT = "revert the edit, ";
 
+  private final ClusterCapacity measured;
   private final Assessment assessment;
   private final List<Usage> breaches;
 
@@ -40,6 +47,7 @@ final class Remedies {
   private record Edit(String text, Layout layout) {}
 
   Remedies(Assessment assessment) {
+    this.measured = assessment.before();
     this.assessment = assessment.grownBy(RESERVE);
     this.breaches = this.assessment.breaches();
   }
@@ -103,10 +111,85 @@ final class Remedies {
     for (int size = present + 1; size <= ClusterSpec.MAX_SIZE; size++) {
       layout = layout.withMore(List.of("pod " + size));
       if (fits(layout)) {
-        return Optional.of(inOwnChange("raise spec.size to " + size));
+        return Optional.of(
+            inOwnChange("raise spec.size to " + Math.max(size, sizeWithoutWarning())));
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns the size that the capacity warnings advise, or 0. A restart that would stop writes
+   * comes with such a warning, and one edit should end both.
+   */
+  private int sizeWithoutWarning() {
+    if (assessment.change() != Assessment.Change.ABSENCE
+        && assessment.change() != Assessment.Change.START) {
+      return 0;
+    }
+    return new Headroom(measured, assessment.breaches(Limit.Outcome.STOPS_WRITES).keySet())
+        .size()
+        .orElse(0);
+  }
+
+  /**
+   * Returns one edit after which no breach is left; empty if there is none, or none is needed. The
+   * edit raises sizes and not percentages, because a higher percentage only uses up the reserve.
+   */
+  Optional<String> settingsFor(Function<Layout, List<Usage>> breachesOf) {
+    Layout layout = assessment.after();
+    List<String> edits = new ArrayList<>();
+    for (Usage first : new Forecast(breachesOf.apply(layout)).peaks()) {
+      Function<Layout, Optional<Usage>> worst =
+          other ->
+              breachesOf.apply(other).stream()
+                  .filter(usage -> hasSameCure(first, usage))
+                  .max(Comparator.comparingDouble(Usage::ratio));
+      Optional<Usage> breach = worst.apply(layout);
+      if (breach.isEmpty()) {
+        continue;
+      }
+      Optional<Edit> edit =
+          sizeBehind(first.limit()) == Limit.USED
+              ? enlarge(first, layout, other -> worst.apply(other).isEmpty())
+              : raise(asSize(breach.get(), layout), layout);
+      if (edit.isEmpty()) {
+        return Optional.empty();
+      }
+      edits.addFirst(edit.get().text());
+      layout = edit.get().layout();
+    }
+    return edits.isEmpty() || !breachesOf.apply(layout).isEmpty()
+        ? Optional.empty()
+        : Optional.of("set " + String.join(" and ", edits));
+  }
+
+  /** Returns whether the same size decides both usages. */
+  static boolean hasSameCure(Usage one, Usage other) {
+    return sizeBehind(one.limit()) == sizeBehind(other.limit())
+        && one.namespace().equals(other.namespace())
+        && one.set().equals(other.set());
+  }
+
+  /** Returns the limit that stands for the size of which this limit is a percentage. */
+  private static Limit sizeBehind(Limit limit) {
+    return switch (limit) {
+      case EVICT_USED, USED, AVAILABLE, FREE_BLOCKS -> Limit.USED;
+      case EVICT_INDEXES, INDEXES -> Limit.INDEXES;
+      case SYSTEM_MEMORY, POD_MEMORY -> Limit.POD_MEMORY;
+      case EVICTION_CUTOFF, SET_RECORDS, SET_BYTES -> limit;
+    };
+  }
+
+  /** Converts the breach of a percentage into a breach of the size that must grow instead. */
+  private static Usage asSize(Usage breach, Layout layout) {
+    Limit limit = sizeBehind(breach.limit());
+    double size =
+        limit == Limit.POD_MEMORY
+            ? layout.node(breach.pod()).orElseThrow().memory().podLimitBytes()
+            : breach.whole();
+    return new Usage(
+        breach.pod(), breach.namespace(), breach.set(), limit, size * breach.ratio(), size, size);
   }
 
   private Optional<String> higherLimits() {
@@ -197,19 +280,23 @@ final class Remedies {
 
   private Optional<String> largerStorage() {
     Usage breach = breaches.getFirst();
-    NamespaceLimits limits = limits(breach);
-    if (limits.medium() == NamespaceLimits.Medium.DEVICES || !canRestart()) {
+    if (limits(breach).medium() == NamespaceLimits.Medium.DEVICES || !canRestart()) {
       return Optional.empty();
     }
+    return enlarge(breach, assessment.after(), this::fits)
+        .map(edit -> settingChange("set " + edit.text()));
+  }
+
+  /** Returns the edit for the smallest storage that fits. */
+  private Optional<Edit> enlarge(Usage breach, Layout layout, Predicate<Layout> fits) {
+    NamespaceLimits limits = limits(breach);
     long step = limits.parts() * NamespaceLimits.BLOCK_BYTES;
-    LongPredicate isEnough =
+    LongFunction<Layout> enlarged =
         blocks ->
-            fits(
-                restartedWith(
-                    assessment.after(),
-                    node ->
-                        node.withLimits(
-                            breach.namespace(), one -> one.withAtLeast(blocks * step))));
+            restartedWith(
+                layout,
+                node -> node.withLimits(breach.namespace(), one -> one.withAtLeast(blocks * step)));
+    LongPredicate isEnough = blocks -> fits.test(enlarged.apply(blocks));
     long tooFew = limits.totalBytes() / step;
     long enough = tooFew * MAX_ENLARGEMENT;
     if (!isEnough.test(enough)) {
@@ -223,24 +310,46 @@ final class Remedies {
         tooFew = middle;
       }
     }
-    boolean files = limits.medium() == NamespaceLimits.Medium.FILES;
-    long mebibytes =
-        roundedUp((double) (enough - 1))
-            * (files ? NamespaceLimits.BLOCK_BYTES : step)
-            / Usage.MEBIBYTE;
-    if (files && mebibytes > MAX_FILE_MEBIBYTES) {
+    boolean onDisk = limits.medium() != NamespaceLimits.Medium.MEMORY;
+    long blocks = roundedUp((double) (enough - 1));
+    long mebibytes = blocks * (onDisk ? NamespaceLimits.BLOCK_BYTES : step) / Usage.MEBIBYTE;
+    if (onDisk && mebibytes > MAX_FILE_MEBIBYTES) {
       return Optional.empty();
     }
-    String remedy =
-        files
-            ? "set filesize to %dM%s and expand the volume if it has less than %dMi for %s"
-                .formatted(
-                    mebibytes,
-                    in(breach),
-                    mebibytes,
-                    limits.parts() == 1 ? "the file" : "each file")
-            : "set data-size to %dM%s".formatted(mebibytes, in(breach));
-    return Optional.of(settingChange(remedy));
+    String text =
+        switch (limits.medium()) {
+          case FILES ->
+              "filesize to %dM%s and expand the volume if it has less than %dMi for %s"
+                  .formatted(
+                      mebibytes,
+                      in(breach),
+                      mebibytes,
+                      limits.parts() == 1 ? "the file" : "each file");
+          case MEMORY -> "data-size to %dM%s".formatted(mebibytes, in(breach));
+          case DEVICES ->
+              "the volume size of each device to %dMi%s, then run acko restart"
+                  .formatted(mebibytes, in(breach));
+        };
+    Edit edit = new Edit(text, enlarged.apply(blocks));
+    return Optional.of(limits.inMemory() ? withMemory(edit, breach.pod()) : edit);
+  }
+
+  /**
+   * Adds a higher memory limit if the larger storage needs it, because validation requires that.
+   */
+  private static Edit withMemory(Edit storage, String pod) {
+    NodeCapacity node = storage.layout().node(pod).orElseThrow();
+    Map<String, NamespaceLimits> limits = new TreeMap<>();
+    node.namespaces().forEach((name, one) -> limits.put(name, one.limits()));
+    double needed = (double) Sizing.memoryBytes(limits);
+    if (node.memory().podLimitBytes() == 0 || needed <= node.memory().podLimitBytes()) {
+      return storage;
+    }
+    return new Edit(
+        "%s to %dMi and %s"
+            .formatted(
+                Limit.POD_MEMORY.setting(), roundedUp(needed / Usage.MEBIBYTE), storage.text()),
+        storage.layout().withEach(one -> one.withPodLimit(needed)));
   }
 
   /**
@@ -281,13 +390,7 @@ final class Remedies {
         || assessment.change() == Assessment.Change.LIMITS) {
       return true;
     }
-    ClusterCapacity cluster = assessment.before();
-    return cluster.layout().nodes().stream()
-        .map(node -> cluster.whileAway(List.of(node.pod())))
-        .allMatch(
-            away ->
-                away.breaches().isEmpty()
-                    || (away.isHeld() && away.breaches(Limit.Outcome.EVICTS).isEmpty()));
+    return assessment.before().allowsRestart();
   }
 
   private String settingChange(String remedy) {

@@ -10,9 +10,8 @@ import java.util.Optional;
  *
  * @param figure the part of a message that gives the usage and the limit, such as "72% of its
  *     storage is used, and stop-writes-used-pct is 70"
- * @param remedy what the user can do
  */
-public record BreachedLimit(Reason reason, String figure, String remedy) {
+public record BreachedLimit(Reason reason, String figure) {
   /** Returns the first limit that is reached. */
   public static Optional<BreachedLimit> of(
       ObservedStorageUsage storage, AerospikeProcessInfo host) {
@@ -22,8 +21,7 @@ public record BreachedLimit(Reason reason, String figure, String remedy) {
       return Optional.of(
           new BreachedLimit(
               Reason.DATA_USED_PCT,
-              used + "% of its storage is used, and stop-writes-used-pct is " + usedLimit,
-              storage.howToEnlarge()));
+              used + "% of its storage is used, and stop-writes-used-pct is " + usedLimit));
     }
     int free = storage.availablePercent().known().orElse(100);
     int freeLimit = storage.availablePercentLimit().known().orElse(0);
@@ -31,15 +29,11 @@ public record BreachedLimit(Reason reason, String figure, String remedy) {
       return Optional.of(
           new BreachedLimit(
               Reason.DATA_AVAIL_PCT,
-              free + "% of its blocks are free, and stop-writes-avail-pct is " + freeLimit,
-              storage.howToEnlarge()));
+              free + "% of its blocks are free, and stop-writes-avail-pct is " + freeLimit));
     }
     if (storage.indexesPercent() >= 100) {
       return Optional.of(
-          new BreachedLimit(
-              Reason.INDEXES_MEMORY_BUDGET,
-              storage.describeIndexes(),
-              Reason.INDEXES_MEMORY_BUDGET.action()));
+          new BreachedLimit(Reason.INDEXES_MEMORY_BUDGET, storage.describeIndexes()));
     }
     int headroom = storage.memoryHeadroom(host.freeMemoryPercent());
     if (headroom < 0) {
@@ -49,8 +43,7 @@ public record BreachedLimit(Reason reason, String figure, String remedy) {
               Reason.SYSTEM_MEMORY,
               (limit - headroom)
                   + "% of the memory is used, and stop-writes-sys-memory-pct is "
-                  + limit,
-              Reason.SYSTEM_MEMORY.action()));
+                  + limit));
     }
     return Optional.empty();
   }

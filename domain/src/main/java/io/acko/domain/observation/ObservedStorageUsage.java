@@ -71,14 +71,6 @@ public record ObservedStorageUsage(
             >= evictionThreshold(CapacitySetting.EVICT_INDEXES_MEMORY).orElse(Long.MAX_VALUE);
   }
 
-  /** Returns how to enlarge this kind of storage, as an instruction. */
-  public String howToEnlarge() {
-    if (devices > 0) {
-      return "expand the devices and run acko restart";
-    }
-    return files > 0 ? "raise filesize" : "raise data-size";
-  }
-
   /** Describes the usage of the indexes, for use inside a message. */
   public String describeIndexes() {
     return "its indexes use " + indexesPercent + "% of indexes-memory-budget";

@@ -224,9 +224,7 @@ final class ServiceChecks {
     }
     Optional<BreachedLimit> breached = BreachedLimit.of(state.storage(), node.host());
     if (breached.isPresent()) {
-      BreachedLimit limit = breached.get();
-      faults.add(
-          new ServiceFault(limit.reason(), pod, namespace, limit.figure(), limit.remedy(), now));
+      add(breached.get().reason(), breached.get().figure());
       return;
     }
     // The server reports stop-writes, but no limit is reached now: the usage has fallen since the
@@ -259,20 +257,15 @@ final class ServiceChecks {
     boolean noWriteSince =
         previous.fault(Reason.OUT_OF_FREE_BLOCKS, pod, namespace).isPresent() && rise(WRITES) == 0;
     String figure = "it is out of free blocks, and " + usage(storage);
-    String remedy = storage.howToEnlarge() + "; if the restart waits, add nodes";
+
     if (value(WRITE_ERRORS) > 0) {
-      hold(Reason.OUT_OF_FREE_BLOCKS, none && (fails || noWriteSince), figure, remedy, HOLD);
+      hold(Reason.OUT_OF_FREE_BLOCKS, none && (fails || noWriteSince), figure);
     }
     if (faults.isEmpty()) {
       // While a node joins or leaves, migrations can use the last free block for a moment. The
       // fault is then reported only if the previous reading had no free block either, because
       // migrations stall if no block becomes free.
-      hold(
-          Reason.LAST_BLOCKS_IN_USE,
-          none && (!changesMembers || hadNoFreeBlock()),
-          figure,
-          remedy,
-          HOLD);
+      hold(Reason.LAST_BLOCKS_IN_USE, none && (!changesMembers || hadNoFreeBlock()), figure);
     }
   }
 
@@ -433,6 +426,12 @@ final class ServiceChecks {
    * status lists then counts as seen now.
    */
   private void hold(Reason reason, boolean seen, String figure, String remedy, Duration duration) {
+    // Requests that failed with an earlier limit say nothing about the present one.
+    if (last.isPresent()
+        && RequestLimit.of(reason, namespace).stream()
+            .anyMatch(limit -> limit.differs(last.get().service().config(), config))) {
+      return;
+    }
     boolean inherited =
         last.isEmpty()
             && observed.status().problems().stream()

@@ -147,7 +147,8 @@ public record ServiceState(
     return stored;
   }
 
-  private static boolean isStable(ObservedCluster observed, ObservedPod pod) {
+  /** Returns whether the pod serves, and its node reports a stable cluster without migrations. */
+  public static boolean isStable(ObservedCluster observed, ObservedPod pod) {
     return pod.isServerReady()
         && !pod.terminating()
         && observed

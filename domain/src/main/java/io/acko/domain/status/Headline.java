@@ -113,12 +113,39 @@ public record Headline(State state, List<Problem> shown, String message, String 
 
   /**
    * Returns {@link #text} for a table column. If the text is too long, a reference to {@code acko
-   * status} replaces the action. The message is never shortened.
+   * status} replaces the action. The message is never shortened. If the user only has to wait for a
+   * change, the text starts with that change and its progress.
    */
-  public String brief() {
-    return shown.isEmpty() || text().length() <= COLUMN_WIDTH
-        ? text()
-        : message + "; see acko status";
+  public String brief(Optional<ChangeProgress> progress) {
+    if (!action().equals(Optional.of(Problem.AWAIT_CURE))) {
+      return shown.isEmpty() || text().length() <= COLUMN_WIDTH
+          ? text()
+          : message + "; see acko status";
+    }
+    String step =
+        progress
+            .map(ChangeProgress::summary)
+            .filter(text -> !text.isEmpty())
+            .map(text -> " (" + text + ")")
+            .orElse("");
+    return "A change is being applied" + step + " for this problem: " + message;
+  }
+
+  /**
+   * Explains why most pods are not ready although their servers are in one cluster; otherwise
+   * empty. That happens when full nodes restart one after the other, because the migrations can end
+   * only when all of them have room.
+   */
+  public static Optional<String> unreadyServers(ClusterStatus status) {
+    boolean migrates = status.migration().filter(one -> one.remainingPartitions() > 0).isPresent();
+    return status
+        .aerospikeClusterSize()
+        .filter(
+            servers -> migrates && status.appliedSpec().isPresent() && servers > 2 * status.size())
+        .map(
+            servers ->
+                servers
+                    + " servers run in one cluster, but a started pod counts as ready only after the migrations");
   }
 
   /** Returns what the user can safely do; empty if no action is needed. */
@@ -136,8 +163,15 @@ public record Headline(State state, List<Problem> shown, String message, String 
    * namespace.
    */
   public List<Problem> others(ClusterStatus status) {
+    // Another kind of problem in a namespace does not cover the advice to add room to it.
     Set<String> subjects =
         shown.stream()
+            .filter(
+                problem ->
+                    problem.lacksRoom()
+                        || !(problem.is(Category.SERVICE)
+                            || problem.is(Category.STOP_WRITES)
+                            || problem.is(Category.DATA_LOSS)))
             .flatMap(problem -> problem.subjects().stream())
             .collect(Collectors.toCollection(TreeSet::new));
     List<Problem> others = new ArrayList<>();

@@ -30,6 +30,9 @@ public record Problem(
           .thenComparing(Problem::reason)
           .thenComparing(Problem::subject);
 
+  /** The action while the operator applies an edit that the problem has asked for. */
+  public static final String AWAIT_CURE = "wait, because a change for this is being applied";
+
   /** How urgently a problem needs a person. */
   public enum Severity implements ApiEnum {
     /**
@@ -69,6 +72,21 @@ public record Problem(
 
   public boolean needsPerson() {
     return severity != Severity.INFO;
+  }
+
+  /** Returns whether more room in the Aerospike namespace would end the problem. */
+  public boolean lacksRoom() {
+    return switch (reason) {
+      case DATA_USED_PCT,
+          DATA_AVAIL_PCT,
+          OUT_OF_FREE_BLOCKS,
+          INDEXES_MEMORY_BUDGET,
+          SYSTEM_MEMORY,
+          SET_QUOTA,
+          RECORDS_EVICTED ->
+          true;
+      default -> is(Category.CAPACITY);
+    };
   }
 
   /** Returns whether the problem says why a pod does not serve. */

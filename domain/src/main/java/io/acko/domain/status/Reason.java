@@ -763,7 +763,7 @@ public enum Reason implements ApiEnum {
       "StopWrites",
       Category.WAITING,
       "a namespace rejects writes or has no free block, so only a change that adds room restarts pods",
-      "add room as the message says"),
+      "follow the action that acko status shows for the full namespace"),
   UPDATED_POD_NOT_READY(
       "UpdatedPodNotReady",
       Category.WAITING,

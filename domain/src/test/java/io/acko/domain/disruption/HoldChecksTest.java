@@ -52,7 +52,7 @@ class HoldChecksTest {
     cluster.pod("demo-0-0").mounts();
 
     assertRefused(
-        cluster, SafetyCheck.ENOUGH_CAPACITY, "this operator version", "raise spec.size to 4");
+        cluster, SafetyCheck.ENOUGH_CAPACITY, "this operator version", "raise spec.size to 5");
   }
 
   @ParameterizedTest
@@ -61,7 +61,7 @@ class HoldChecksTest {
     "'{podSpec: {terminationGracePeriodSeconds: 9}}', terminationGracePeriodSeconds"
   })
   void settingThatPreventsAHoldIsNamed(String spec, String field) {
-    assertRefused(prepared(3, spec), SafetyCheck.ENOUGH_CAPACITY, field, "raise spec.size to 4");
+    assertRefused(prepared(3, spec), SafetyCheck.ENOUGH_CAPACITY, field, "raise spec.size to 5");
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.acko.domain.disruption.checks;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.Usage;
+import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.FullNodes;
@@ -11,6 +12,7 @@ import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -96,9 +98,7 @@ public final class CapacityChecks {
       return failures;
     }
     for (FullNodes.Node node : full) {
-      failures.add(
-          "namespace %s on %s%s; to add room first, %s"
-              .formatted(node.name(), node.pod(), node.state(), node.remedy()));
+      failures.add("namespace %s on %s%s".formatted(node.name(), node.pod(), node.state()));
     }
     return failures;
   }
@@ -113,7 +113,14 @@ public final class CapacityChecks {
     for (Assessment assessment : assessments) {
       assessment
           .breaches(Limit.Outcome.EVICTS)
-          .forEach((name, breach) -> risks.computeIfAbsent(name, _ -> assessment.explain(breach)));
+          .forEach(
+              (name, breach) ->
+                  risks.computeIfAbsent(
+                      name,
+                      _ ->
+                          assessment.describe(breach)
+                              + "; "
+                              + CapacityFacts.advice(context, assessment)));
     }
     return context.dataLossOverride().failures(risks, _ -> Loss.EVICTED_RECORDS);
   }
@@ -134,7 +141,7 @@ public final class CapacityChecks {
             breaches.stream().map(assessment::describe).collect(Collectors.joining("; "))
                 + assessment.holdObstacle().map(why -> " (" + why + ")").orElse("")
                 + "; "
-                + assessment.advice());
+                + advice(context, assessment, hasFullNode));
       }
     }
     return List.of();
@@ -203,5 +210,12 @@ public final class CapacityChecks {
             .flatMap(set -> set.pods().stream().skip(set.target()))
             .toList();
     return surplus.contains(pod) && surplus.containsAll(context.targets());
+  }
+
+  /** A full namespace has its own advice in the status, and a second number would contradict it. */
+  private static String advice(SafetyContext context, Assessment assessment, boolean hasFullNode) {
+    return hasFullNode && context.targetsReturn() && !FullNodes.addsRoom(context)
+        ? Reason.STOP_WRITES.action()
+        : CapacityFacts.advice(context, assessment);
   }
 }

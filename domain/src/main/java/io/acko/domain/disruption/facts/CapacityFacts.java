@@ -12,10 +12,12 @@ import io.acko.domain.capacity.NodeCapacity;
 import io.acko.domain.capacity.NodeMemory;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.status.Reason;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +66,25 @@ public final class CapacityFacts {
         .map(
             measured ->
                 new CapacityFacts(context, measured.acceptingEvictions(consent::coversEvictions)));
+  }
+
+  /**
+   * Returns what makes a disruption fit, given the user's latest spec, which may not be in effect
+   * yet.
+   */
+  public static String advice(SafetyContext context, Assessment assessment) {
+    ClusterResource resource = context.observed().resource();
+    ClusterSpec requested = resource.requestedSpec();
+    return assessment.advice(
+        Math.min(requested.size(), ClusterSpec.MAX_SIZE),
+        node ->
+            context
+                .pod(node.pod())
+                .filter(pod -> !PodFailures.hasRevision(pod, requested, resource.names()))
+                .flatMap(pod -> requested.rack(pod.rack()))
+                .map(rack -> node.asSpecified(requested, rack, resource.names()))
+                .orElse(node),
+        /* restartsFirst= */ context.effect().returns() != Effect.Returns.AS_SPECIFIED);
   }
 
   public ClusterCapacity cluster() {

@@ -8,7 +8,6 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.observation.BreachedLimit;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedStorageUsage;
 import io.acko.domain.spec.ClusterSpec;
@@ -60,13 +59,6 @@ public final class FullNodes {
       return isOutOfBlocks() && !namespace.stopWrites().is(true)
           ? " has no free block for migrations"
           : " is in stop-writes";
-    }
-
-    /** Returns advice for the user on how to add room. */
-    public String remedy() {
-      return BreachedLimit.of(storage(), info.host())
-          .map(BreachedLimit::remedy)
-          .orElseGet(storage()::howToEnlarge);
     }
 
     NamespaceLimits limits() {

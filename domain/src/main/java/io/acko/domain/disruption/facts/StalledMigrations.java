@@ -62,6 +62,25 @@ public final class StalledMigrations {
    * be on PVCs.
    */
   private static boolean awaitsFreeBlocks(SafetyContext context, List<String> pods) {
+    return makeNoProgress(context)
+        && pods.stream().allMatch(pod -> FullNodes.getsFreeBlocks(context, pod))
+        && RecordHolders.lostInPlannedRestart(context).isEmpty();
+  }
+
+  /**
+   * Returns whether migrations are stuck on nodes without free blocks, and no restart will end
+   * that.
+   */
+  public static boolean needRoomWithoutRestart(SafetyContext context) {
+    List<String> full =
+        FullNodes.of(context).stream()
+            .filter(FullNodes.Node::isOutOfBlocks)
+            .map(FullNodes.Node::pod)
+            .toList();
+    return !full.isEmpty() && makeNoProgress(context) && !awaitsFreeBlocks(context, full);
+  }
+
+  private static boolean makeNoProgress(SafetyContext context) {
     long remaining =
         context.nodes().stream()
             .mapToLong(node -> node.migrations().partitionsRemaining().known().orElse(0L))
@@ -74,9 +93,7 @@ public final class StalledMigrations {
             // changed. That must be at least NO_PROGRESS ago.
             .filter(before -> !before.lastChecked().plus(NO_PROGRESS).isAfter(context.now()))
             .isPresent()
-        && context.nodes().stream().allMatch(StalledMigrations::hasRebalanced)
-        && pods.stream().allMatch(pod -> FullNodes.getsFreeBlocks(context, pod))
-        && RecordHolders.lostInPlannedRestart(context).isEmpty();
+        && context.nodes().stream().allMatch(StalledMigrations::hasRebalanced);
   }
 
   /**

@@ -132,7 +132,7 @@ final class ChangeProblems {
             ? failure.withAction(
                 PodProblems.withNames(
                     cause.action(), first.name(), input.observed().resource().key()))
-            : failure);
+            : PendingCures.ofPod(failure, input.observed(), input.observed().spec()));
   }
 
   /**

@@ -99,11 +99,14 @@ record ClusterHealth(
         isHibernated(observed) ? 0 : spec.size(),
         (int) serving.stream().filter(ObservedPod::ready).count(),
         new PendingPods(observed)
-            .problems(
-                now,
-                pod ->
-                    RecordHolders.haveCopiesElsewhere(
-                        SafetyContext.of(observed, observed.storedState(), now), List.of(pod))),
+                .problems(
+                    now,
+                    pod ->
+                        RecordHolders.haveCopiesElsewhere(
+                            SafetyContext.of(observed, observed.storedState(), now), List.of(pod)))
+                .stream()
+                .map(problem -> PendingCures.ofPod(problem, observed, requested))
+                .toList(),
         revisions.outdated().keySet().stream().filter(pod -> !dynamic.contains(pod)).toList(),
         dynamic,
         revisions.pending(),

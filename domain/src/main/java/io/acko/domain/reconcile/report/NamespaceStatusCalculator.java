@@ -1,5 +1,8 @@
 package io.acko.domain.reconcile.report;
 
+import static io.acko.domain.capacity.Headroom.NEARLY_FULL;
+import static io.acko.domain.capacity.Headroom.WARNING_END;
+
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.ClusterCapacity;
 import io.acko.domain.capacity.DeadRecords;
@@ -14,6 +17,7 @@ import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedStorageUsage;
 import io.acko.domain.observation.ServiceFault;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.NamespaceStatus;
 import io.acko.domain.status.NamespaceStatus.DiskPeak;
@@ -51,15 +55,6 @@ public final class NamespaceStatusCalculator {
   private static final int MIN_RECORD_STEP = 1000;
 
   private static final double RECORD_STEP = 0.1;
-
-  /** A namespace is nearly full at this fraction of a limit. */
-  private static final double NEARLY_FULL = 0.8;
-
-  /**
-   * A warning ends when the usage falls to this fraction of the warning's threshold. For example, a
-   * warning that starts at 50% ends at 46%.
-   */
-  static final double WARNING_END = 0.92;
 
   private record Node(AerospikeNodeInfo info, ObservedNamespace namespace) {
     ObservedStorageUsage storage() {
@@ -327,6 +322,9 @@ public final class NamespaceStatusCalculator {
                 isLimitedByEviction(node) || evicts(node, CapacitySetting.EVICT_INDEXES_MEMORY))) {
       return Optional.empty();
     }
+    if (!previous.equals(Optional.of(Reason.NO_ROOM_FOR_NODE_LOSS)) && isLoweringFactor(name)) {
+      return Optional.empty();
+    }
     return nodeLoss(observed, name, previous.isPresent() ? 1 / WARNING_END : 1)
         .map(_ -> Reason.NO_ROOM_FOR_NODE_LOSS);
   }
@@ -336,19 +334,38 @@ public final class NamespaceStatusCalculator {
    * first multiplied by {@code growth}.
    */
   static Optional<Assessment> nodeLoss(ObservedCluster observed, String name, double growth) {
-    List<String> pods = observed.pods().stream().map(ObservedPod::name).toList();
-    // Instant.MAX is a placeholder. The time affects only the records that a starting server
-    // evicts, and no server starts in this forecast.
-    if (!(ClusterCapacity.of(observed, pods, Instant.MAX)
-        instanceof Reading.Known(ClusterCapacity measured))) {
-      return Optional.empty();
-    }
-    List<String> caches = observed.spec().lifecycle().cacheNamespaces();
-    ClusterCapacity cluster = measured.grownBy(growth).acceptingEvictions(caches::contains);
-    return pods.stream()
-        .map(pod -> cluster.whileAway(List.of(pod)))
+    return capacity(observed).map(measured -> measured.grownBy(growth)).stream()
+        .flatMap(
+            cluster -> observed.pods().stream().map(pod -> cluster.whileAway(List.of(pod.name()))))
         .filter(loss -> loss.breaches(Limit.Outcome.STOPS_WRITES).containsKey(name))
         .findFirst();
+  }
+
+  /**
+   * Measures the cluster for a forecast in which no server starts; empty if the usage is unknown.
+   */
+  static Optional<ClusterCapacity> capacity(ObservedCluster observed) {
+    List<String> pods = observed.pods().stream().map(ObservedPod::name).toList();
+    List<String> caches = observed.spec().lifecycle().cacheNamespaces();
+    // Instant.MAX is a placeholder. The time affects only the records that a starting server
+    // evicts.
+    return ClusterCapacity.of(observed, pods, Instant.MAX)
+        .known()
+        .map(measured -> measured.acceptingEvictions(caches::contains));
+  }
+
+  /**
+   * Returns whether a change lowers the replication factor. The nodes then still store replicas
+   * that they are about to drop, so the forecast for the loss of a node would be a false alarm.
+   */
+  private boolean isLoweringFactor(String name) {
+    int desired = ReplicationFactors.of(observed.spec()).byNamespace().getOrDefault(name, 0);
+    return observed
+        .resource()
+        .appliedSpec()
+        .map(applied -> ReplicationFactors.of(applied).byNamespace().get(name))
+        .filter(factor -> factor > desired)
+        .isPresent();
   }
 
   /**

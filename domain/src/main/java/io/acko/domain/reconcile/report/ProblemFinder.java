@@ -100,7 +100,11 @@ final class ProblemFinder {
                   ? problem.withSeverity(Problem.Severity.CRITICAL)
                   : problem);
     }
-    return all.stream().sorted(Problem.BY_URGENCY).map(ProblemFinder::shortened).toList();
+    List<Problem> advised =
+        next.phase().equals(Optional.of(ClusterPhase.COMPLETED))
+            ? all
+            : PendingCures.ofServers(input, all);
+    return advised.stream().sorted(Problem.BY_URGENCY).map(ProblemFinder::shortened).toList();
   }
 
   /**

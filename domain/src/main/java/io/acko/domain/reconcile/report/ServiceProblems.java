@@ -3,7 +3,6 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.aerospike.diff.ExpectedConfig;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.aerospike.info.RunningConfig;
-import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.Limit;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
@@ -15,6 +14,8 @@ import io.acko.domain.observation.ServiceFault;
 import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.status.Category;
+import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.NamespaceStatus;
 import io.acko.domain.status.Problem;
@@ -69,7 +70,30 @@ final class ServiceProblems {
     if (!changesConfig) {
       drift(observed, cache).ifPresent(problems::add);
     }
-    return problems.stream().sorted(Problem.BY_URGENCY).toList();
+    List<Problem> stored =
+        observed.status().problems().stream().filter(Problem::lacksRoom).toList();
+    List<Problem> current = problems.stream().filter(Problem::lacksRoom).toList();
+    // Keep the stored warnings while little has changed, so that client load causes no status
+    // writes.
+    if (isUnchanged(observed, namespaces) && areSameWarnings(stored, current)) {
+      problems.removeAll(current);
+      problems.addAll(stored);
+    }
+    return RoomAdvice.addTo(problems, observed).stream().sorted(Problem.BY_URGENCY).toList();
+  }
+
+  private static boolean isUnchanged(
+      ObservedCluster observed, SortedMap<String, NamespaceStatus> namespaces) {
+    ClusterStatus before = observed.status();
+    return namespaces.equals(before.namespaces())
+        && before.observedGeneration() == observed.resource().generation()
+        && before.trueCondition(ConditionType.RECONCILING).isEmpty();
+  }
+
+  private static boolean areSameWarnings(List<Problem> stored, List<Problem> current) {
+    return stored.size() == current.size()
+        && current.stream()
+            .allMatch(one -> one.is(Category.CAPACITY) && stored.stream().anyMatch(one::isSameAs));
   }
 
   /**
@@ -125,35 +149,19 @@ final class ServiceProblems {
   }
 
   /**
-   * Describes a capacity warning. If the records would not fit without one node, the advice comes
-   * from the capacity forecast. The usual advice, to enlarge the storage, may not work then: it
-   * needs a restart, and the restart may have to wait until the other nodes have room.
+   * Describes a capacity warning. If the figures are not available now, the stored message stays.
    */
   private static Problem lowCapacity(
       ObservedCluster observed, String name, NamespaceStatus status, Reason reason) {
-    // Keep the stored message while the namespace's status is unchanged, so that client load causes
-    // no status writes.
     Problem general = new Problem(reason, name, "Namespace " + name + ": " + reason.meaning());
-    Optional<Problem> stored =
-        observed.status().problems().stream().filter(general::isSameAs).findFirst();
-    if (stored.isPresent()
-        && status.equals(observed.status().namespaces().get(name))
-        && observed.status().trueCondition(ConditionType.RECONCILING).isEmpty()) {
-      return stored.get();
-    }
-    // A warning lasts until the usage is somewhat below its threshold. The forecast for the advice
-    // therefore assumes a usage that is higher by the same margin.
-    Optional<Assessment> loss =
-        NamespaceStatusCalculator.nodeLoss(
-            observed, name, 1 / NamespaceStatusCalculator.WARNING_END);
     Optional<Problem> current =
         reason == Reason.NO_ROOM_FOR_NODE_LOSS
             ? noRoomForNodeLoss(observed, name)
             : nearlyFull(observed, name, status, reason);
-    if (current.isEmpty()) {
-      return stored.orElse(general);
-    }
-    return loss.map(Assessment::advice).map(current.get()::withAction).orElse(current.get());
+    return current
+        .or(() -> observed.status().problems().stream().filter(general::isSameAs).findFirst())
+        .orElse(general)
+        .withAction(reason.action());
   }
 
   private static Optional<Problem> noRoomForNodeLoss(ObservedCluster observed, String name) {
@@ -188,10 +196,7 @@ final class ServiceProblems {
     String usage =
         "%d%% of its storage is used, and the limit is %d%%"
             .formatted(status.usedPercent(), status.limitPercent());
-    return fullest.map(
-        storage ->
-            new Problem(reason, name, start + usage)
-                .withAction(storage.howToEnlarge() + ", or add nodes"));
+    return Optional.of(new Problem(reason, name, start + usage));
   }
 
   /** Reports the configuration values of ready servers that differ from the spec. */

@@ -216,6 +216,7 @@ class ServiceProblemsTest {
     FILE + "data_used_pct=60, 60%, raise spec.size to"
   })
   void adviceFitsWhatIsFull(String values, String figure, String advice) {
+    cluster.reconcile();
     reportOnAll(values);
     Problem problem = cluster.status().problem(Category.CAPACITY).orElseThrow();
     assertThat(problem.message()).contains(figure);

@@ -136,8 +136,11 @@ public final class StatusPrinter {
       entry(
           out,
           problem.needsPerson() ? "also" : "note",
-          problem.reason().text() + ": " + LastResort.omit(problem.message()));
+          problem.reason().text()
+              + ": "
+              + LastResort.omit(problem.message() + roomAdvice(problem, headline)));
     }
+    entry(out, "note", Headline.unreadyServers(status).orElse(""));
     String generation = metadata.text("generation").orElse("");
     if (!hasStatus()) {
       entry(out, "note", "the operator has not written a status yet");
@@ -154,6 +157,13 @@ public final class StatusPrinter {
     if (metadata.text("deletionTimestamp").isPresent()) {
       entry(out, "note", "the cluster is being deleted");
     }
+  }
+
+  /** Returns the action of a capacity problem, because its numbers are shown nowhere else. */
+  private static String roomAdvice(Problem problem, Headline headline) {
+    return problem.lacksRoom() && !headline.action().equals(Optional.of(problem.action()))
+        ? "; " + problem.action()
+        : "";
   }
 
   private void breaker(TextWriter out) {

@@ -120,17 +120,18 @@ public record AerospikeClusterStatus(
         // The message shows the progress of an update, unless the update is waiting or retrying.
         // In all other cases, it shows the headline.
         status
-            .progress()
-            .filter(_ -> headline.state() == Headline.State.UPDATING)
-            .filter(
-                _ ->
-                    status
-                        .problem(Category.WAITING)
-                        .or(() -> status.problem(Category.EXPECTED_WAIT))
-                        .or(() -> status.problem(Category.RETRYING))
-                        .isEmpty())
-            .map(ChangeProgress::summary)
-            .orElseGet(headline::brief),
+                .progress()
+                .filter(_ -> headline.state() == Headline.State.UPDATING)
+                .filter(
+                    _ ->
+                        status
+                            .problem(Category.WAITING)
+                            .or(() -> status.problem(Category.EXPECTED_WAIT))
+                            .or(() -> status.problem(Category.RETRYING))
+                            .isEmpty())
+                .map(ChangeProgress::summary)
+                .orElseGet(() -> headline.brief(status.progress()))
+            + Headline.unreadyServers(status).map("; "::concat).orElse(""),
         status.problems().stream().map(ProblemStatus::of).toList(),
         status.phase().map(ClusterPhase::text).orElse(""),
         status.phaseReason(),

@@ -1,0 +1,173 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.capacity.NodeMemory;
+import io.acko.domain.disruption.facts.StalledMigrations;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.RequestLimit;
+import io.acko.domain.observation.ServiceFault;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.PodFailures;
+import io.acko.domain.status.Category;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Replaces the advice to edit the spec once the user has made that edit. The problem lasts until
+ * the edit has reached the servers, and the user must not think that another edit is needed.
+ */
+final class PendingCures {
+  private static final String IN_SPEC = "the spec already has a change for this, but ";
+
+  private static final String STALLED =
+      IN_SPEC
+          + "the migrations make no progress, because a node has no free block; add a pod, or delete records";
+
+  private static final Set<Category> STOPPING_CATEGORIES =
+      Set.of(Category.BREAKER_OPEN, Category.BLOCKED, Category.RETRYING, Category.DYNAMIC_CONFIG);
+
+  private static final Set<Reason> STOPPING_REASONS =
+      Set.of(Reason.DISRUPTION_OVERDUE, Reason.VOLUME_EXPANSION_FAILED, Reason.PDB_DENIED);
+
+  private PendingCures() {}
+
+  /**
+   * Updates the problems of running servers. Their action then says that the edit is being applied,
+   * or what holds it up.
+   *
+   * @param problems all problems of the cluster
+   */
+  static List<Problem> ofServers(StatusInput input, List<Problem> problems) {
+    List<Problem> cured =
+        problems.stream().filter(problem -> isInSpec(input.observed(), problem)).toList();
+    if (cured.isEmpty()) {
+      return problems;
+    }
+    String action =
+        input.observed().spec().paused()
+            ? resume(input.observed())
+            : problems.stream()
+                .filter(problem -> !cured.contains(problem) && holdsUpChange(input, problem))
+                .min(Problem.BY_URGENCY)
+                .map(
+                    obstacle ->
+                        IN_SPEC
+                            + "%s holds it up; for that problem, %s"
+                                .formatted(obstacle.reason().text(), obstacle.action()))
+                .orElseGet(
+                    () ->
+                        StalledMigrations.needRoomWithoutRestart(input.safety())
+                            ? STALLED
+                            : Problem.AWAIT_CURE);
+    return problems.stream()
+        .map(problem -> cured.contains(problem) ? problem.withAction(action) : problem)
+        .toList();
+  }
+
+  /**
+   * Updates the problem of a pod that fails with an earlier spec.
+   *
+   * @param requested the user's latest spec, which the operator may not have accepted
+   */
+  static Problem ofPod(Problem problem, ObservedCluster observed, ClusterSpec requested) {
+    boolean isEdited =
+        problem.subjects().stream()
+            .flatMap(name -> observed.pod(name).stream())
+            .anyMatch(
+                pod ->
+                    isEdited(problem.reason(), pod, observed, requested)
+                        && !PodFailures.hasRevision(pod, requested, observed.names()));
+    if (!isEdited) {
+      return problem;
+    }
+    return problem.withAction(
+        requested.paused()
+            ? resume(observed)
+            : IN_SPEC
+                + "the pod does not have it yet; wait for the pod's replacement, unless another problem holds it up");
+  }
+
+  private static boolean isEdited(
+      Reason failure, ObservedPod pod, ObservedCluster observed, ClusterSpec requested) {
+    // The pod is compared with the spec that it was created from, if the status still has that
+    // spec.
+    ClusterSpec earlier =
+        observed
+            .status()
+            .lastValidSpec()
+            .map(ClusterSpec::read)
+            .filter(spec -> PodFailures.hasRevision(pod, spec, observed.names()))
+            .or(observed.resource()::appliedSpec)
+            .orElse(requested);
+    boolean addsMemory = isRaised(NodeMemory.limitIn(earlier), NodeMemory.limitIn(requested));
+    boolean editsConfig = !earlier.aerospikeConfig().equals(requested.aerospikeConfig());
+    return switch (failure) {
+      case OOM_KILLED -> addsMemory;
+      case INDEX_EXCEEDS_MEMORY -> addsMemory || editsConfig;
+      case OPEN_FILE_LIMIT_TOO_LOW, REJECTED_BY_AEROSPIKE -> editsConfig;
+      case IMAGE_PULL_FAILED -> !pod.revision().image().equals(requested.image());
+      case RESTART_FAILED -> true;
+      default -> false;
+    };
+  }
+
+  private static String resume(ObservedCluster observed) {
+    ClusterKey key = observed.resource().key();
+    return IN_SPEC
+        + "the cluster is paused; run: acko resume %s -n %s".formatted(key.name(), key.namespace());
+  }
+
+  private static boolean holdsUpChange(StatusInput input, Problem problem) {
+    if (problem.needsPerson()) {
+      return problem.concernsPod()
+          || STOPPING_CATEGORIES.contains(problem.reason().category())
+          || STOPPING_REASONS.contains(problem.reason());
+    }
+    // Any restart has short waits. Only those that may last are named.
+    return input.firstWait().filter(problem::isSameAs).isPresent()
+        && problem.is(Category.EXPECTED_WAIT);
+  }
+
+  private static boolean isInSpec(ObservedCluster observed, Problem problem) {
+    if (problem.lacksRoom()) {
+      return RoomAdvice.isInSpec(observed, problem.subject());
+    }
+    List<ServiceFault> faults =
+        observed.aerospike().service().faults().stream()
+            .filter(
+                fault ->
+                    fault.reason() == problem.reason()
+                        && fault.namespace().equals(problem.subject()))
+            .toList();
+    return !faults.isEmpty() && faults.stream().allMatch(fault -> isInSpec(observed, fault));
+  }
+
+  /** Returns whether the spec relaxes a parameter with which the server refuses requests. */
+  private static boolean isInSpec(ObservedCluster observed, ServiceFault fault) {
+    AerospikeNodeInfo node = observed.aerospike().service().readings().get(fault.pod());
+    Optional<Rack> rack =
+        observed.pod(fault.pod()).flatMap(pod -> observed.spec().rack(pod.rack()));
+    if (node == null || rack.isEmpty()) {
+      return false;
+    }
+    return RequestLimit.of(fault.reason(), fault.namespace()).stream()
+        .anyMatch(
+            limit ->
+                limit.isRelaxedBy(
+                    ServerConfig.of(observed.spec(), rack.get())
+                        .withoutSeeds(observed.names(), observed.spec()),
+                    node.service().config()));
+  }
+
+  /** Compares two limits, of which 0 means no limit. */
+  private static boolean isRaised(double from, double to) {
+    return from > 0 && (to == 0 || to > from);
+  }
+}

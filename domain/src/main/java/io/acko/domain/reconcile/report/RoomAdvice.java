@@ -1,0 +1,246 @@
+package io.acko.domain.reconcile.report;
+
+import io.acko.domain.capacity.ClusterCapacity;
+import io.acko.domain.capacity.Forecast;
+import io.acko.domain.capacity.Headroom;
+import io.acko.domain.capacity.Layout;
+import io.acko.domain.capacity.TighterLimits;
+import io.acko.domain.capacity.Usage;
+import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.BreachedLimit;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ObservedStorageUsage;
+import io.acko.domain.observation.ServiceState;
+import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.status.Category;
+import io.acko.domain.status.NamespaceStatus;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Gives one piece of advice to all problems that come from a lack of room. The advice starts from
+ * the cluster that the spec describes, so it does not ask for room that the spec already has.
+ */
+final class RoomAdvice {
+
+  private final ObservedCluster observed;
+  private final ClusterCapacity measured;
+  private final boolean settled;
+
+  private RoomAdvice(ObservedCluster observed, ClusterCapacity measured) {
+    this.observed = observed;
+    this.measured = measured;
+    this.settled =
+        observed.pods().size() >= observed.spec().size()
+            && observed.pods().stream().allMatch(pod -> ServiceState.isStable(observed, pod));
+  }
+
+  /**
+   * Replaces the general advice of each problem that more room would end. The general advice stays
+   * if the usage is unknown, or if no edit is found.
+   */
+  static List<Problem> addTo(List<Problem> problems, ObservedCluster observed) {
+    List<Problem> lacking =
+        problems.stream()
+            .filter(
+                problem ->
+                    problem.lacksRoom() && problem.action().equals(problem.reason().action()))
+            .toList();
+    if (lacking.isEmpty()) {
+      return problems;
+    }
+    Optional<RoomAdvice> advice = of(observed);
+    return problems.stream()
+        .map(
+            problem ->
+                advice
+                    .filter(_ -> lacking.contains(problem))
+                    .flatMap(one -> one.action(problem, lacking))
+                    .map(problem::withAction)
+                    .orElse(problem))
+        .toList();
+  }
+
+  /**
+   * Returns whether the spec gives the namespace room that the servers do not have yet, and whether
+   * the records then stay below all limits. A warning may remain. It gets new advice only after the
+   * change, because the usage is inexact while partitions migrate.
+   */
+  static boolean isInSpec(ObservedCluster observed, String namespace) {
+    return of(observed)
+        .map(advice -> advice.addsRoom(namespace) && advice.endsBreaches(namespace))
+        .orElseGet(
+            () ->
+                raisedLimits(observed).stream()
+                    .anyMatch(limit -> limit.namespace().equals(namespace)));
+  }
+
+  private static Optional<RoomAdvice> of(ObservedCluster observed) {
+    return NamespaceStatusCalculator.capacity(observed)
+        .map(measured -> new RoomAdvice(observed, measured));
+  }
+
+  private boolean addsRoom(String namespace) {
+    boolean addsPods =
+        observed
+            .resource()
+            .appliedSpec()
+            .filter(applied -> applied.size() < observed.spec().size())
+            .isPresent();
+    Headroom present = new Headroom(measured, Set.of(namespace));
+    // The room counts as added only when the migrations after the last step have ended.
+    if (!settled && (addsPods || present.gainsFrom(raisedLimits(observed)))) {
+      return true;
+    }
+    return present.gainsFrom(
+        measured.forecast().relievedIn(measured.with(specifiedNodes()).forecast()));
+  }
+
+  private static List<Usage> raisedLimits(ObservedCluster observed) {
+    return observed
+        .resource()
+        .appliedSpec()
+        .map(applied -> TighterLimits.between(observed.spec(), applied, observed.names()))
+        .orElse(List.of());
+  }
+
+  private boolean endsBreaches(String namespace) {
+    return Forecast.of(measured.loads(), specified(), Forecast.Margin.NONE).reached().stream()
+        .noneMatch(usage -> usage.namespace().equals(namespace));
+  }
+
+  /** Returns the layout that the cluster has once the spec is applied. */
+  private Layout specified() {
+    return specifiedNodes().withSize(Math.clamp(observed.spec().size(), 1, ClusterSpec.MAX_SIZE));
+  }
+
+  /** Returns the present nodes with the limits and the replication factors of an edited spec. */
+  private Layout specifiedNodes() {
+    ClusterSpec spec = observed.spec();
+    if (observed.status().appliedSpec().filter(spec::equalsExceptForPause).isPresent()) {
+      return measured.layout();
+    }
+    Layout layout = measured.layout().withReplicas(ReplicationFactors.of(spec).byNamespace());
+    for (ObservedPod pod : observed.pods()) {
+      Rack rack = spec.rack(pod.rack()).orElse(spec.racks().getFirst());
+      layout =
+          layout.with(List.of(pod.name()), node -> node.asSpecified(spec, rack, observed.names()));
+    }
+    return layout;
+  }
+
+  private Optional<String> action(Problem problem, List<Problem> lacking) {
+    Set<String> names =
+        lacking.stream().map(Problem::subject).collect(Collectors.toCollection(TreeSet::new));
+    ClusterCapacity cluster = expected(names);
+    if (new Headroom(cluster, Set.of(problem.subject())).isEnough()
+        && (!settled || endsByItself(problem))) {
+      return Optional.of(
+          settled
+              ? "wait, because the namespace has enough room again; this report ends by itself"
+              : "the spec has enough room, so bring back any missing pod and wait for the migrations");
+    }
+    String forCache =
+        problem.reason() == Reason.RECORDS_EVICTED
+            ? "if the namespace is a cache, list it in spec.lifecycle.cacheNamespaces; otherwise "
+            : "";
+    boolean onlyQuotas =
+        lacking.stream()
+                .allMatch(
+                    one ->
+                        one.reason() == Reason.SET_QUOTA
+                            || one.reason() == Reason.NO_ROOM_FOR_NODE_LOSS)
+            && lacking.stream().anyMatch(one -> one.reason() == Reason.SET_QUOTA);
+    Headroom headroom = new Headroom(cluster, names);
+    // A quota is a limit that the user has chosen, and no reason to add machines.
+    return onlyQuotas ? headroom.settings() : edits(headroom).map(forCache::concat);
+  }
+
+  /** Returns the cluster of the spec, with all records that it must hold. */
+  private ClusterCapacity expected(Set<String> namespaces) {
+    ClusterCapacity cluster = measured.with(specified());
+    for (String name : namespaces) {
+      // The other pods will load their deleted records too, when they restart.
+      double bytes = ReturnedRecords.in(observed, name).map(ReturnedRecords::copyBytes).orElse(0.0);
+      // The servers count too few records while partitions migrate.
+      long records =
+          Optional.ofNullable(observed.status().namespaces().get(name))
+              .filter(_ -> !settled)
+              .map(NamespaceStatus::records)
+              .orElse(0L);
+      cluster = cluster.withAtLeast(name, records, bytes);
+    }
+    return cluster;
+  }
+
+  /** Returns false if the servers contradict a forecast that has found enough room. */
+  private boolean endsByItself(Problem problem) {
+
+    boolean isWarning =
+        problem.is(Category.CAPACITY) && problem.reason() != Reason.LAST_BLOCKS_IN_USE;
+    return !isWarning
+        && observed.aerospike().nodes().values().stream()
+            .flatMap(node -> node.known().stream())
+            .noneMatch(
+                node ->
+                    storage(node, problem.subject())
+                        .anyMatch(
+                            storage ->
+                                BreachedLimit.of(storage, node.host()).isPresent()
+                                    || storage.hasAtMostWritableBlocks(1)
+                                    || storage.hasReachedEvictionThreshold()
+                                    || !storage.fullSets().isEmpty()));
+  }
+
+  private Optional<String> edits(Headroom headroom) {
+    Optional<Integer> size = headroom.size();
+    if (size.isEmpty()) {
+      return headroom.settings();
+    }
+    boolean mayRestart =
+        measured.allowsRestart()
+            && headroom.namespaces().stream().noneMatch(this::isHarmedByRestart);
+    String alternative =
+        mayRestart || !headroom.needsRestart()
+            ? headroom.settings().map(", or "::concat).orElse("")
+            : "";
+    ClusterKey key = observed.resource().key();
+    return Optional.of(
+        "raise spec.size to %d, which restarts no pod%s; to add the pods, run: kubectl patch asc %s -n %s --type=merge -p '{\"spec\":{\"size\":%d}}'"
+            .formatted(size.get(), alternative, key.name(), key.namespace(), size.get()));
+  }
+
+  /**
+   * Returns whether a restart would bring back more deleted records, or erase writes that a node
+   * without free blocks has missed. The latter applies to records that are only in memory.
+   */
+  private boolean isHarmedByRestart(String namespace) {
+    return ReturnedRecords.in(observed, namespace).isPresent()
+        || observed.aerospike().nodes().values().stream()
+            .flatMap(node -> node.known().stream())
+            .flatMap(node -> storage(node, namespace))
+            .anyMatch(
+                storage ->
+                    storage.files() + storage.devices() == 0 && storage.hasAtMostWritableBlocks(0));
+  }
+
+  private static Stream<ObservedStorageUsage> storage(AerospikeNodeInfo node, String namespace) {
+    return node
+        .namespaces()
+        .known()
+        .map(all -> all.get(namespace))
+        .map(ObservedNamespace::storage)
+        .stream();
+  }
+}
