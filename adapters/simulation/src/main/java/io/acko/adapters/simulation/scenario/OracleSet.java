@@ -39,6 +39,7 @@ import io.acko.adapters.simulation.oracle.PdbOracle;
 import io.acko.adapters.simulation.oracle.PermanentFailureOracle;
 import io.acko.adapters.simulation.oracle.ReconcileObservations;
 import io.acko.adapters.simulation.oracle.RepairOracle;
+import io.acko.adapters.simulation.oracle.RepeatedAdviceOracle;
 import io.acko.adapters.simulation.oracle.ResumeOracle;
 import io.acko.adapters.simulation.oracle.ResurrectionOracle;
 import io.acko.adapters.simulation.oracle.RevertOracle;
@@ -146,6 +147,7 @@ public final class OracleSet {
         new ConfirmationOracle(engine, store, env.operator().clock(), delayedWrite, violations),
         new NoDisruptionOnUnknownOracle(store, env.aerospike(), violations),
         new StatusAccuracyOracle(store, views, violations),
+        new RepeatedAdviceOracle(violations),
         new PdbOracle(store, violations),
         new SchedulableChangeOracle(store, violations),
         new SuccessorOracle(env.kubernetes(), delayedWrite, violations),

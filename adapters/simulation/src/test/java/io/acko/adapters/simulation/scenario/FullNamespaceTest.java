@@ -8,10 +8,17 @@ import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Headline;
+import io.acko.domain.status.Problem;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Fills a namespace on simulated servers, and then adds room. */
 @SimulationTest
@@ -72,6 +79,56 @@ class FullNamespaceTest {
     addRoom("filesize", 1024 * MIB);
 
     assertThat(cluster.status().operatorState().disruption().outOfBlocks()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @Tag("full")
+  @CsvSource({
+    "true, 72, spec.size",
+    "true, 72, filesize",
+    "false, 72, spec.size",
+    "false, 60, data-size"
+  })
+  void oneAdvisedEditEndsAllProblems(boolean pvcs, int percentFull, String setting) {
+    cluster.withTimeout(TIMEOUT);
+    cluster
+        .spec()
+        .size(3)
+        .pvcs(pvcs)
+        .storageFactor(25)
+        .storageEngine(JsonObject.build().put(pvcs ? "filesize" : "data-size", 4096 * MIB).build());
+    cluster.create().awaitReady();
+    BulkFill.to(env, percentFull);
+    cluster.advance(Duration.ofMinutes(4));
+    assertThat(roomAdvice()).singleElement().asString().contains(setting + " to ");
+    int value =
+        Integer.parseInt(roomAdvice().getFirst().replaceAll(".*" + setting + " to (\\d+).*", "$1"));
+
+    cluster.edit(
+        spec -> {
+          if (setting.equals("spec.size")) {
+            spec.size(value);
+          } else {
+            spec.storageEngine(JsonObject.build().put(setting, value * MIB).build());
+          }
+        });
+    cluster.await(() -> roomAdvice().contains(Problem.AWAIT_CURE));
+    Set<String> shown = new TreeSet<>();
+    cluster.await(
+        () -> {
+          shown.addAll(roomAdvice());
+          return Headline.of(cluster.status()).state() == Headline.State.HEALTHY;
+        });
+
+    assertThat(shown).allMatch(action -> action.startsWith("wait"));
+  }
+
+  private List<String> roomAdvice() {
+    return cluster.status().problems().stream()
+        .filter(Problem::lacksRoom)
+        .map(Problem::action)
+        .distinct()
+        .toList();
   }
 
   private void start(JsonObject storageEngine) {

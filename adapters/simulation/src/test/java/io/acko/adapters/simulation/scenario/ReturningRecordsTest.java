@@ -8,6 +8,7 @@ import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
@@ -59,9 +60,15 @@ class ReturningRecordsTest {
     write("new", 22);
     List<String> before = cluster.podUids();
 
-    upgrade();
+    cluster.edit(spec -> spec.image("aerospike:ce-8.1.2.9"));
+    cluster.await(() -> cluster.status().problem(Reason.DATA_USED_PCT).isPresent());
+    Problem early = problem(Reason.DATA_USED_PCT);
+    assertThat(cluster.status().trueCondition(ConditionType.MIGRATION_COMPLETE)).isEmpty();
+    cluster.advance(SETTLING);
 
     Problem full = problem(Reason.DATA_USED_PCT);
+    assertThat(early.message()).contains("demo-0-2 has brought deleted records back");
+    assertThat(early.action()).isEqualTo(full.action());
     assertThat(cluster.podUids()).filteredOn(before::contains).hasSize(2);
     assertThat(full.message()).contains("demo-0-2 has brought deleted records back");
 
