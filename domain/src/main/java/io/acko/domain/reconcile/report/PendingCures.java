@@ -28,7 +28,7 @@ final class PendingCures {
 
   private static final String STALLED =
       IN_SPEC
-          + "the migrations make no progress, because a node has no free block; add a pod, or delete records";
+          + "the migrations make no progress, because a node has no free block; add a pod";
 
   private static final Set<Category> STOPPING_CATEGORIES =
       Set.of(Category.BREAKER_OPEN, Category.BLOCKED, Category.RETRYING, Category.DYNAMIC_CONFIG);

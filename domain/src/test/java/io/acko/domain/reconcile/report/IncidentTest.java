@@ -266,7 +266,7 @@ class IncidentTest {
     headline();
     assertThat(cluster.status().problem(Reason.CLUSTER_NOT_FORMING)).isEmpty();
 
-    assertThat(headline().brief()).contains("demo-0-0, demo-0-2", "network");
+    assertThat(headline().brief(Optional.empty())).contains("demo-0-0, demo-0-2", "network");
     cluster.forgetReadings();
     assertThat(headline().action().orElseThrow()).contains("MTU");
 
