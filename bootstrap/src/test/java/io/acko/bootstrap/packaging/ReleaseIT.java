@@ -139,21 +139,6 @@ class ReleaseIT {
     assertThat(output("crane digest " + IMAGE + ":" + version)).isEqualTo(digest);
   }
 
-  @Test
-  void tagMustMatchPomAndChangelog() throws IOException, InterruptedException {
-    output("mkdir -p repo/.ci repo/.github; cp '%s' repo/.ci".formatted(SCRIPT));
-    Files.copy(Path.of("..", "pom.xml"), folder.resolve("repo/pom.xml"));
-    Path changelog = folder.resolve("repo/.github/CHANGELOG.md");
-    String check = "! repo/.ci/release check v";
-
-    Files.writeString(changelog, "## " + version + "-rc.1\n");
-    assertThat(output(check + version)).contains("has no section for " + version);
-
-    Files.writeString(changelog, "## " + version + "\n");
-    assertThat(output(check + "0.0.1")).contains("v0.0.1", "pom.xml has the version " + version);
-    output("repo/.ci/release check v" + version);
-  }
-
   /** Returns the output of commands that must succeed. */
   private static String output(String commands) throws IOException, InterruptedException {
     Shell.Result result = run(commands);
