@@ -26,13 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks that every object that was valid in a release stays valid and keeps all its fields. */
 class CrdUpgradeTest {
   /** Findings that a review has shown to be harmless, such as a CEL rule about a new field. */
-  private static final Set<String> REVIEWED =
-      Set.of(
-          // The operator reads this default as it reads a missing status.
-          ".AerospikeCluster/v1alpha1.status: default",
-          ".AerospikeBackup/v1alpha1.status: default",
-          ".AerospikeRestore/v1alpha1.status: default",
-          ".AerospikeBackupSchedule/v1alpha1.status: default");
+  private static final Set<String> REVIEWED = Set.of();
 
   private static final List<JsonObject> CURRENT =
       CustomResourceDefinitions.all().stream()
