@@ -157,12 +157,7 @@ public enum FailureReason implements ApiEnum {
       Subject.RECONCILE,
       "the API server is unreachable",
       "check the health of the API server and the network path to it"),
-  AEROSPIKE_UNREACHABLE(
-      "AerospikeUnreachable",
-      FailureKind.TRANSIENT,
-      Subject.BACKUP,
-      "an Aerospike node does not respond",
-      "check the logs of the Aerospike pods"),
+
   IMAGE_PULL_FAILED(
       "ImagePullFailed",
       FailureKind.TRANSIENT,

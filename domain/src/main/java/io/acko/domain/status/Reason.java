@@ -488,7 +488,10 @@ public enum Reason implements ApiEnum {
       "DeletionProtected",
       Category.OTHER,
       "the cluster was deleted, but deletion protection keeps it running",
-      "to keep the data, turn off any cascadeDelete, export the resource, delete it again with --cascade=orphan --wait=false, unset spec.lifecycle.deletionProtection and apply the export" + LastResort.offer("to let the deletion continue, unset spec.lifecycle.deletionProtection", "all pods stop, and the records in memory and on PVCs with cascadeDelete are lost")),
+      "to keep the data, turn off any cascadeDelete, export the resource, delete it again with --cascade=orphan --wait=false, unset spec.lifecycle.deletionProtection and apply the export"
+          + LastResort.offer(
+              "to let the deletion continue, unset spec.lifecycle.deletionProtection",
+              "all pods stop, and the records in memory and on PVCs with cascadeDelete are lost")),
   WRITE_CONFLICT(
       "WriteConflict",
       Category.OTHER,

@@ -27,8 +27,7 @@ final class PendingCures {
   private static final String IN_SPEC = "the spec already has a change for this, but ";
 
   private static final String STALLED =
-      IN_SPEC
-          + "the migrations make no progress, because a node has no free block; add a pod";
+      IN_SPEC + "the migrations make no progress, because a node has no free block; add a pod";
 
   private static final Set<Category> STOPPING_CATEGORIES =
       Set.of(Category.BREAKER_OPEN, Category.BLOCKED, Category.RETRYING, Category.DYNAMIC_CONFIG);
