@@ -30,7 +30,7 @@ class MissingDataFilesTest {
 
     assertThat(minimum()).isEqualTo(2);
     assertThat(outage().message()).contains("data file", "demo-0-0, demo-0-1, demo-0-2");
-    assertThat(outage().action()).contains("delete the PVCs", "gives up every record");
+    assertThat(outage().action()).contains("delete the PVCs", "give up every record");
     assertThat(cluster.status().problem(Reason.RECORDS_MAY_BE_LOST)).isPresent();
   }
 
