@@ -44,6 +44,7 @@ public sealed interface Failure {
       return violations.stream()
               .limit(MAX_LISTED)
               .map(ValidationFinding::text)
+              .map(LastResort::disarm)
               .collect(Collectors.joining(" | "))
           + (more > 0 ? " | and " + more + " more" : "");
     }

@@ -2,6 +2,7 @@ package io.acko.domain.failure;
 
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A way out of a problem that can lose data or that skips a safety check, such as deleting a PVC.
@@ -47,6 +48,11 @@ public record LastResort(String step, String cost) {
         .toList();
   }
 
+  /** Returns only the marked parts of a text, each of them once. */
+  public static String textsIn(String text) {
+    return in(text).stream().map(LastResort::text).collect(Collectors.joining());
+  }
+
   /** Returns the text without its last resorts. */
   public static String omit(String text) {
     return MARKED.matcher(text).replaceAll("");
@@ -56,5 +62,13 @@ public record LastResort(String step, String cost) {
   public static String refer(String text) {
     String safe = omit(text);
     return safe.equals(text) ? text : safe + "; acko status lists other ways out";
+  }
+
+  /**
+   * Prepares untrusted text for a message, such as a container's log or a webhook's answer. The
+   * text could otherwise pose as a last resort of the operator, or hide a part of the message.
+   */
+  public static String disarm(String untrusted) {
+    return untrusted.replace("[Last resort", "[last resort");
   }
 }

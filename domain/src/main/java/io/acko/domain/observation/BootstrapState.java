@@ -152,7 +152,7 @@ public record BootstrapState(Stage stage, String reason, String message) {
         restore
             .filter(one -> one.status().observedGeneration() == one.metadata().generation())
             .map(BackupResource.Restore::status);
-    String detail = status.map(BackupStatus::detail).orElse("");
+    String detail = status.map(BackupStatus::detail).map(LastResort::disarm).orElse("");
     if (status.filter(one -> one.phase() == BackupPhase.FAILED).isPresent()) {
       return new BootstrapState(
           Stage.FAILED,

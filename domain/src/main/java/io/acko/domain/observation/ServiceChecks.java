@@ -19,6 +19,7 @@ import static io.acko.domain.observation.ServiceStatistic.WRITE_TIMEOUTS;
 
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.RunningConfig;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.spec.ShellWord;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
@@ -282,7 +283,9 @@ final class ServiceChecks {
           Reason.SET_QUOTA,
           storage.fullSets().entrySet().stream()
               .limit(MAX_NAMED_SETS)
-              .map(set -> "set " + set.getKey() + " has reached " + set.getValue())
+              .map(
+                  set ->
+                      "set " + LastResort.disarm(set.getKey()) + " has reached " + set.getValue())
               .collect(Collectors.joining(", ")));
     }
     if (value(SETS) >= MAX_SETS) {

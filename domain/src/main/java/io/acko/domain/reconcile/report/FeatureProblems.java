@@ -2,6 +2,7 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ClusterResource;
@@ -169,7 +170,11 @@ final class FeatureProblems {
     return new Problem(
             Reason.BACKUP_FAILED,
             name,
-            "AerospikeBackup " + name + " has failed: " + cause + breaker.message())
+            "AerospikeBackup "
+                + name
+                + " has failed: "
+                + cause
+                + LastResort.disarm(breaker.message()))
         .withAction(
             reason.map(FailureReason::advice).orElse("fix the cause in the message")
                 + ", then back up again");

@@ -200,9 +200,7 @@ final class ProblemFinder {
   private static Problem shortened(Problem problem) {
     String message =
         TextTruncation.truncate(LastResort.omit(problem.message()), MESSAGE_BYTES)
-            + LastResort.in(problem.message()).stream()
-                .map(LastResort::text)
-                .collect(Collectors.joining());
+            + LastResort.textsIn(problem.message());
     return new Problem(
         problem.reason(), problem.severity(), problem.subject(), message, problem.action());
   }
