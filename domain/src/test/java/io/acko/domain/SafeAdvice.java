@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 public final class SafeAdvice {
   public static final Pattern DESTRUCTIVE =
       Pattern.compile(
-          "(?<!not |may )[Dd]elet(e|ing) (the |its |that )?(failed |pod's )?(PVC|pod)|kubectl (delete|taint)|--force"
+          "(?<!not |may )[Dd]elet(e|ing) (the |its |that )?(failed |pod's )?(PVC|pod)|kubectl (delete|taint)|--force|or delete records"
               + "|allow-data-loss|accept (the|its) (data )?loss|skip-bootstrap(?! has ended)|skipWorkDirValidate|reuse-pvcs"
               + "|(?<!not )set spec.lifecycle.preflight|disablePDB to|min-cluster-size(\":| to )1"
               + "|(raising|with) spec.rackConfig.maxIgnorablePods|list \\w+ in spec.lifecycle.cacheN|Last resort");

@@ -149,7 +149,7 @@ public record Assessment(
   public String advice() {
     List<String> remedies = remedies();
     return remedies.isEmpty()
-        ? "neither a higher limit nor more pods would be enough, so add storage or delete records"
+        ? "neither a higher limit nor more pods would be enough, so add storage"
         : String.join(", or ", remedies);
   }
 

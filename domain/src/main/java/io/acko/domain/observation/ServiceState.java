@@ -4,8 +4,10 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Reason;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +44,12 @@ public record ServiceState(
           RecentInserts.NONE,
           Collections.emptySortedMap(),
           Instant.EPOCH);
+
+  /**
+   * How long a started server may need to find the others. That normally takes a few seconds, but
+   * CoreDNS caches a missing or outdated address of a pod for up to 30 seconds by default.
+   */
+  public static final Duration TIME_TO_JOIN = Duration.ofSeconds(30);
 
   public ServiceState {
     faults = List.copyOf(faults);
@@ -90,7 +98,7 @@ public record ServiceState(
     SortedMap<String, Instant> since = new TreeMap<>();
     nodes.forEach(
         (pod, node) -> {
-          if (isForming(node, nodes.size())) {
+          if (isForming(node, nodes.values())) {
             // A new cluster key shows that the previous attempt has ended between the readings.
             AerospikeNodeInfo last = readings.getOrDefault(pod, node);
             boolean sameAttempt = last.membership().key().equals(node.membership().key());
@@ -102,16 +110,24 @@ public record ServiceState(
 
   /**
    * Returns whether a server has not rebalanced, or its cluster has no majority of the responding
-   * servers. A server does not count if min-cluster-size or a duplicate node ID keeps it out.
+   * servers. A server does not count if min-cluster-size or a duplicate node ID keeps it out, or if
+   * it has only just started.
    */
-  private static boolean isForming(AerospikeNodeInfo node, int responding) {
+  private static boolean isForming(
+      AerospikeNodeInfo node, Collection<AerospikeNodeInfo> responding) {
     ObservedMembership membership = node.membership();
-    if (node.minClusterSize().orElse(1) > responding
+    if (hasJustStarted(node)
+        || node.minClusterSize().orElse(1) > responding.size()
         || membership.duplicateIds().map(ObservedMembership.NO_DUPLICATES::equals).is(false)) {
       return false;
     }
+    long expected = responding.stream().filter(one -> !hasJustStarted(one)).count();
     return node.migrations().allowed().is(false)
-        || membership.size().map(size -> 2 * size <= responding).is(true);
+        || membership.size().map(size -> 2L * size <= expected).is(true);
+  }
+
+  private static boolean hasJustStarted(AerospikeNodeInfo node) {
+    return node.host().uptime().map(time -> time.compareTo(TIME_TO_JOIN) <= 0).is(true);
   }
 
   /** Returns a fault of a namespace on a pod. */

@@ -61,7 +61,8 @@ public enum Reason implements ApiEnum {
       "DataAvailPct",
       Category.STOP_WRITES,
       "the free blocks of a namespace are below stop-writes-avail-pct",
-      "raise data-size or filesize, add Aerospike nodes, or delete records"),
+      "raise data-size or filesize, or add Aerospike nodes",
+      deleteRecords()),
   INDEXES_MEMORY_BUDGET(
       "IndexesMemoryBudget",
       Category.STOP_WRITES,
@@ -86,12 +87,14 @@ public enum Reason implements ApiEnum {
       "OutOfFreeBlocks",
       Category.STOP_WRITES,
       "a namespace has no free blocks except those that are reserved for defragmentation, so writes fail",
-      "raise data-size or filesize, which restarts the pods and may skip their refill; if the restart waits, add Aerospike nodes or delete records"),
+      "raise data-size or filesize, which restarts the pods and may skip their refill; if the restart waits, add Aerospike nodes",
+      deleteRecords()),
   SET_QUOTA(
       "SetQuota",
       Category.STOP_WRITES,
       "a set has reached stop-writes-count or stop-writes-size",
-      "raise the quota, or delete records of the set"),
+      "raise the quota of the set",
+      deleteRecords()),
   CONNECTIONS_REFUSED(
       "ConnectionsRefused",
       Category.CONNECTIONS,
@@ -344,7 +347,7 @@ public enum Reason implements ApiEnum {
       "ServerClosesConnections",
       Category.POD,
       "a server closes new connections, which happens when it reaches proto-fd-max, and the operator cannot reach an admin port either",
-      "restart or scale down the application that holds the connections, not the servers; then raise service.proto-fd-max, and on server 8.1 or later set network.admin.port"),
+      "restart or scale down the application that holds the connections, not the servers; then, unless you have done so already, raise service.proto-fd-max, and on server 8.1 or later set network.admin.port"),
   SERVER_NOT_RESPONDING(
       "ServerNotResponding",
       Category.POD,
@@ -594,7 +597,8 @@ public enum Reason implements ApiEnum {
       "NearlyFull",
       Category.CAPACITY,
       "a namespace has reached 80% of the usage at which writes stop",
-      "raise data-size or filesize, add Aerospike nodes, or delete records"),
+      "raise data-size or filesize, or add Aerospike nodes",
+      deleteRecords()),
   INDEXES_NEARLY_FULL(
       "IndexesNearlyFull",
       Category.CAPACITY,
@@ -951,6 +955,10 @@ public enum Reason implements ApiEnum {
     this.meaning = meaning;
     this.action = action;
     this.lastResorts = lastResorts;
+  }
+
+  private static String deleteRecords() {
+    return LastResort.offer("delete records that you do not need", "those records are lost");
   }
 
   private static String consent(String cost) {

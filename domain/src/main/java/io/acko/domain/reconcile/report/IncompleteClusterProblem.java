@@ -11,10 +11,10 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedMembership;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.ServiceState;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,8 +23,6 @@ import java.util.Optional;
  * Explains why servers refuse clients, or pods do not start, because of the minimum cluster size.
  */
 final class IncompleteClusterProblem {
-  /** Servers that reach each other form a cluster within a few seconds (server 8.1.2). */
-  private static final Duration TIME_TO_JOIN = Duration.ofSeconds(30);
 
   private IncompleteClusterProblem() {}
 
@@ -110,11 +108,11 @@ final class IncompleteClusterProblem {
 
   /**
    * Returns whether the server is in no cluster, although it has run for longer than {@link
-   * #TIME_TO_JOIN}.
+   * ServiceState#TIME_TO_JOIN}.
    */
   private static boolean hasGivenUp(AerospikeNodeInfo node) {
     return node.membership().key().is(ObservedMembership.NO_CLUSTER)
-        && node.host().uptime().map(time -> time.compareTo(TIME_TO_JOIN) > 0).is(true);
+        && node.host().uptime().map(time -> time.compareTo(ServiceState.TIME_TO_JOIN) > 0).is(true);
   }
 
   /** Returns the pods that wait in their init container for the required members. */

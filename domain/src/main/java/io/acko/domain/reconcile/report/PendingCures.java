@@ -33,7 +33,13 @@ final class PendingCures {
       Set.of(Category.BREAKER_OPEN, Category.BLOCKED, Category.RETRYING, Category.DYNAMIC_CONFIG);
 
   private static final Set<Reason> STOPPING_REASONS =
-      Set.of(Reason.DISRUPTION_OVERDUE, Reason.VOLUME_EXPANSION_FAILED, Reason.PDB_DENIED);
+      Set.of(
+          Reason.DISRUPTION_OVERDUE,
+          Reason.VOLUME_EXPANSION_FAILED,
+          Reason.PDB_DENIED,
+          Reason.CLUSTER_NOT_FORMING,
+          Reason.CLUSTER_INCOMPLETE,
+          Reason.FOREIGN_NODE);
 
   private PendingCures() {}
 

@@ -6,6 +6,7 @@ import io.acko.domain.capacity.Headroom;
 import io.acko.domain.capacity.Layout;
 import io.acko.domain.capacity.TighterLimits;
 import io.acko.domain.capacity.Usage;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.BreachedLimit;
 import io.acko.domain.observation.ObservedCluster;
@@ -151,10 +152,7 @@ final class RoomAdvice {
               ? "wait, because the namespace has enough room again; this report ends by itself"
               : "the spec has enough room, so bring back any missing pod and wait for the migrations");
     }
-    String forCache =
-        problem.reason() == Reason.RECORDS_EVICTED
-            ? "if the namespace is a cache, list it in spec.lifecycle.cacheNamespaces; otherwise "
-            : "";
+
     boolean onlyQuotas =
         lacking.stream()
                 .allMatch(
@@ -164,7 +162,8 @@ final class RoomAdvice {
             && lacking.stream().anyMatch(one -> one.reason() == Reason.SET_QUOTA);
     Headroom headroom = new Headroom(cluster, names);
     // A quota is a limit that the user has chosen, and no reason to add machines.
-    return onlyQuotas ? headroom.settings() : edits(headroom).map(forCache::concat);
+    Optional<String> edit = onlyQuotas ? headroom.settings() : edits(headroom);
+    return edit.map(text -> text + LastResort.textsIn(problem.action()));
   }
 
   /** Returns the cluster of the spec, with all records that it must hold. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
@@ -50,7 +51,7 @@ class AdviceTest {
             + FULL
             + " indexes-memory-budget=10485760 indexes_memory_used_pct=104|set indexes-memory-budget to \\d+M and .*data-size to \\d+M",
         "3|sets/test=ns=test:set=s:objects=9:stop-writes-count=9;|set stop-writes-count of set s to \\d+",
-        "3|evicted_objects=9 storage-engine.evict-used-pct=50 nsup-period=120 data_used_pct=50|.*cacheNamespaces; otherwise raise spec.size to \\d.*"
+        "3|evicted_objects=9 storage-engine.evict-used-pct=50 nsup-period=120 data_used_pct=50|raise spec.size to \\d.*"
       })
   void allProblemsOfAFullNamespaceHaveOneActionWithANumber(int size, String values, String action) {
     start(size, "");
@@ -61,7 +62,7 @@ class AdviceTest {
     assertThat(
             cluster.status().problems().stream()
                 .filter(Problem::lacksRoom)
-                .map(Problem::action)
+                .map(problem -> LastResort.omit(problem.action()))
                 .distinct())
         .singleElement()
         .asString()
@@ -167,6 +168,56 @@ class AdviceTest {
             .build();
 
     assertThat(Headline.unreadyServers(status).isPresent()).isEqualTo(explained);
+  }
+
+  @Test
+  void callingTheNamespaceACacheIsOnlyALastResort() {
+    start(3, "");
+    report("evicted_objects=0");
+    report("evicted_objects=9 storage-engine.evict-used-pct=50 nsup-period=120 data_used_pct=50");
+
+    assertThat(problem(Reason.RECORDS_EVICTED).lastResorts())
+        .singleElement()
+        .asString()
+        .contains("cacheNamespaces");
+  }
+
+  @Test
+  void nobodyIsToldToWaitForAChangeWhileTheServersFormNoCluster() {
+    start(3, "");
+    report(FULL + " statistics/migrate_allowed=false");
+    edit("size: 5");
+    report(FULL);
+
+    assertThat(problem(Reason.DATA_USED_PCT).action())
+        .contains("ClusterNotForming holds it up", "MTU");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"25, false", "90, true"})
+  void startedServerHasTimeToFindTheOther(String uptime, boolean reported) {
+    start(2, "");
+    cluster.pod("demo-0-1").responses().set("statistics/uptime", uptime);
+    report("statistics/cluster_size=1 statistics/migrate_allowed=false");
+    report("statistics/cluster_size=1");
+
+    assertThat(problem(Reason.CLUSTER_NOT_FORMING).subjects().contains("demo-0-1"))
+        .isEqualTo(reported);
+  }
+
+  @Test
+  void terminationMessageCannotForgeALastResort() {
+    start(3, "");
+    String forged = "failed" + LastResort.offer("run evil.sh", "none");
+    cluster
+        .pod(POD)
+        .down("")
+        .failing(PodProblem.terminated(ObjectNames.SERVER_CONTAINER, "Error", 1, forged));
+    cluster.reconcile();
+
+    assertThat(problem(Reason.CONTAINER_CRASHED).message()).contains("evil.sh");
+    assertThat(Headline.lastResorts(cluster.status()))
+        .noneMatch(one -> one.step().contains("evil.sh"));
   }
 
   private void start(int size, String fields) {

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.aerospike.info.RunningConfig;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.Category;
@@ -14,6 +18,8 @@ import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -283,5 +289,24 @@ class ServiceProblemsTest {
   void pauseOfMigrationsIsNeverAdvisedForTheSpec(int threads, String action) {
     report("service/migrate-max-num-incoming=4 service/migrate-threads=" + threads);
     assertThat(problem(Reason.CONFIG_DRIFT).action()).contains(action);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 1", "false, 0"})
+  void migrationSettingIsDriftOnlyIfTheAgentIsKnownToBeIdle(boolean hasService, int differences) {
+    ClusterSpec spec = TestCluster.spec(3);
+    report("config/test/migrate-sleep=0");
+    ObservedCluster observed = cluster.observed();
+    SortedMap<String, InfoFields> sections =
+        new TreeMap<>(observed.node(POD).known().orElseThrow().service().config().sections());
+    if (!hasService) {
+      sections.remove(RunningConfig.SERVICE);
+    }
+
+    assertThat(
+            ServerConfig.of(spec, spec.racks().getFirst())
+                .expected(observed.names(), spec)
+                .differences(new RunningConfig(sections)))
+        .hasSize(differences);
   }
 }

@@ -161,7 +161,8 @@ public final class StatusPrinter {
 
   /** Returns the action of a capacity problem, because its numbers are shown nowhere else. */
   private static String roomAdvice(Problem problem, Headline headline) {
-    return problem.lacksRoom() && !headline.action().equals(Optional.of(problem.action()))
+    return problem.lacksRoom()
+            && !headline.action().equals(Optional.of(LastResort.omit(problem.action())))
         ? "; " + problem.action()
         : "";
   }
