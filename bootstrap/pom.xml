@@ -223,6 +223,18 @@
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
+          <execution>
+            <!-- The class path of the quick start's program. To write a record, it needs libraries that are not shipped. -->
+            <id>client</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>aerospike-client,gnu-crypto,luaj-jse,jbcrypt</includeArtifactIds>
+              <outputDirectory>${project.build.directory}/client</outputDirectory>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>

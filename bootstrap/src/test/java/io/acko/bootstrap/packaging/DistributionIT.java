@@ -62,6 +62,21 @@ class DistributionIT {
   }
 
   @Test
+  void classPathOfTheGuidesCanHashAKey() throws IOException, InterruptedException {
+    String client = "target/client/*";
+    Files.writeString(
+        work.resolve("Hash.java"),
+        "void main() { new com.aerospike.client.Key(\"test\", \"set\", 1); }");
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
+    succeed(java, "-cp", Path.of(client).toAbsolutePath().toString(), "Hash.java");
+
+    for (String guide : List.of("quick-start.md", "connect.md")) {
+      assertThat(Path.of("docs/guide", guide)).content().contains("-cp 'bootstrap/" + client + "'");
+    }
+  }
+
+  @Test
   void connectsWithEcKeys() throws Exception {
     try (EcApiServer server = new EcApiServer()) {
       Files.writeString(work.resolve("kubeconfig"), server.kubeconfig());
