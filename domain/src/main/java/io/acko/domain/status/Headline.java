@@ -66,7 +66,7 @@ public record Headline(State state, List<Problem> shown, String message, String 
     List<Problem> shown =
         cause.isPresent() && (first.is(Category.DATA_LOSS) || first.is(Category.DATA_UNAVAILABLE))
             ? List.of(first, cause.get())
-            : List.of(first);
+            : withCauseOfAbsence(first, status);
     boolean failed =
         first.severity() == Problem.Severity.CRITICAL
             || (status.size() == 0 && (cause.isPresent() || first.is(Category.BREAKER_OPEN)));
@@ -92,6 +92,22 @@ public record Headline(State state, List<Problem> shown, String message, String 
       return urgent.stream().filter(Problem::concernsPod).findFirst().orElse(first);
     }
     return first;
+  }
+
+  /**
+   * A missing member has the action of its pod's problem. That problem is therefore shown too, even
+   * if it would need no person by itself.
+   */
+  private static List<Problem> withCauseOfAbsence(Problem first, ClusterStatus status) {
+    return status.problems().stream()
+        .filter(
+            cause ->
+                first.is(Category.MEMBER)
+                    && cause.is(Category.POD)
+                    && cause.subject().equals(first.subject()))
+        .findFirst()
+        .map(cause -> List.of(first, cause))
+        .orElse(List.of(first));
   }
 
   private static Harm harm(ClusterStatus status) {
