@@ -7,6 +7,7 @@ import io.acko.domain.capacity.Layout;
 import io.acko.domain.capacity.TighterLimits;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.failure.LastResort;
+import io.acko.domain.manifest.SchedulingConstraints;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.BreachedLimit;
 import io.acko.domain.observation.ObservedCluster;
@@ -18,6 +19,7 @@ import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.NamespaceStatus;
 import io.acko.domain.status.Problem;
@@ -203,35 +205,62 @@ final class RoomAdvice {
   }
 
   private Optional<String> edits(Headroom headroom) {
-    Optional<Integer> size = headroom.size();
-    if (size.isEmpty()) {
-      return headroom.settings();
-    }
-    boolean mayRestart =
-        measured.allowsRestart()
-            && headroom.namespaces().stream().noneMatch(this::isHarmedByRestart);
-    String alternative =
-        mayRestart || !headroom.needsRestart()
-            ? headroom.settings().map(", or "::concat).orElse("")
-            : "";
-    ClusterKey key = observed.resource().key();
-    return Optional.of(
-        "raise spec.size to %d, which restarts no pod%s; to add the pods, run: kubectl patch asc %s -n %s --type=merge -p '{\"spec\":{\"size\":%d}}'"
-            .formatted(size.get(), alternative, key.name(), key.namespace(), size.get()));
+    return headroom.size().map(size -> addPods(size, headroom)).or(headroom::settings);
   }
 
   /**
-   * Returns whether a restart would bring back more deleted records, or erase writes that a node
-   * without free blocks has missed. The latter applies to records that are only in memory.
+   * Advises more pods, and larger settings as the alternative. If the pods cannot share a
+   * Kubernetes node, the advice starts with the nodes that it needs. Only the user knows whether
+   * such nodes can be had, for example from an autoscaler.
    */
-  private boolean isHarmedByRestart(String namespace) {
-    return ReturnedRecords.in(observed, namespace).isPresent()
-        || observed.aerospike().nodes().values().stream()
-            .flatMap(node -> node.known().stream())
-            .flatMap(node -> storage(node, namespace))
-            .anyMatch(
-                storage ->
-                    storage.files() + storage.devices() == 0 && storage.hasAtMostWritableBlocks(0));
+  private String addPods(int size, Headroom headroom) {
+    ClusterKey key = observed.resource().key();
+    String edit = "raise spec.size to %d, which restarts no pod".formatted(size);
+    String command =
+        "; to add the pods, run: kubectl patch asc %s -n %s --type=merge -p '{\"spec\":{\"size\":%d}}'"
+            .formatted(key.name(), key.namespace(), size);
+    boolean restarts = headroom.needsRestart();
+    boolean mayRestart =
+        measured.allowsRestart()
+            && headroom.namespaces().stream().noneMatch(this::losesWritesInRestart);
+    Optional<String> settings = headroom.settings().filter(_ -> !restarts || mayRestart);
+    boolean returnsRecords =
+        restarts
+            && headroom.namespaces().stream()
+                .anyMatch(name -> ReturnedRecords.in(observed, name).isPresent());
+    if (podsCanShareNodes()) {
+      return edit + settings.filter(_ -> !returnsRecords).map(", or "::concat).orElse("") + command;
+    }
+    String sideEffect =
+        returnsRecords ? ", although its restarts bring more deleted records back" : "";
+    return settings
+            .map(
+                other ->
+                    "if %d Kubernetes nodes can each run one of these pods, %s; otherwise %s%s"
+                        .formatted(size, edit, other, sideEffect))
+            .orElse(
+                "provide %d Kubernetes nodes that can each run one of these pods, and %s"
+                    .formatted(size, edit))
+        + command;
+  }
+
+  private boolean podsCanShareNodes() {
+    return RackTopology.of(observed).statefulSets().stream()
+        .map(set -> set.object().body().map("spec").map("template").map("spec"))
+        .allMatch(podSpec -> SchedulingConstraints.read(podSpec).podAntiAffinity().isEmpty());
+  }
+
+  /**
+   * Returns whether a restart would erase writes that a node without free blocks has missed. That
+   * applies to records that are only in memory.
+   */
+  private boolean losesWritesInRestart(String namespace) {
+    return observed.aerospike().nodes().values().stream()
+        .flatMap(node -> node.known().stream())
+        .flatMap(node -> storage(node, namespace))
+        .anyMatch(
+            storage ->
+                storage.files() + storage.devices() == 0 && storage.hasAtMostWritableBlocks(0));
   }
 
   private static Stream<ObservedStorageUsage> storage(AerospikeNodeInfo node, String namespace) {

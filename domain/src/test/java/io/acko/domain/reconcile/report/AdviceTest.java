@@ -101,6 +101,24 @@ class AdviceTest {
     assertThat(problem(reason).action()).contains(action);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "true|if (\\d) Kubernetes nodes can each run .*, raise spec.size to \\1, .*; otherwise set filesize to \\d+M.*",
+        "false|provide (\\d) Kubernetes nodes that can each run .*, and raise spec.size to \\1, .*"
+      })
+  void adviceNamesTheKubernetesNodesIfPodsCannotShareOne(boolean canHoldMigrations, String action) {
+    start(3, "podSpec: {multiPodPerHost: false}");
+    if (canHoldMigrations) {
+      cluster.withAgents();
+    }
+
+    report(FILE + FULL);
+
+    assertThat(problem(Reason.DATA_USED_PCT).action()).matches(action);
+  }
+
   @Test
   void messageStartsWithTheChangeThatIsBeingApplied() {
     start(3, "");
