@@ -124,4 +124,13 @@ public record Layout(List<NodeCapacity> nodes, Map<String, Integer> replicas) {
     return withMore(
         IntStream.rangeClosed(nodes.size() + 1, size).mapToObj(n -> "pod " + n).toList());
   }
+
+  /**
+   * Returns whether every record has several replicas, and all of them fit on the other nodes while
+   * this many nodes are away.
+   */
+  public boolean holdsAllReplicasWithout(long away) {
+    return replicas.values().stream()
+        .allMatch(factor -> factor > 1 && factor <= nodes.size() - away);
+  }
 }

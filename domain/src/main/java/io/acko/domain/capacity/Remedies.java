@@ -359,12 +359,10 @@ final class Remedies {
   private Optional<String> refill() {
     Layout layout = assessment.after();
     long starting = layout.nodes().stream().filter(NodeCapacity::starts).count();
-    boolean othersHoldAllReplicas =
-        layout.replicas().values().stream()
-            .allMatch(factor -> factor > 1 && factor <= layout.nodes().size() - starting);
+
     Layout emptied =
         layout.withEach(node -> node.starts() ? node.restarted(node.namespaces().keySet()) : node);
-    if (starting == 0 || !othersHoldAllReplicas || !fits(emptied)) {
+    if (starting == 0 || !layout.holdsAllReplicasWithout(starting) || !fits(emptied)) {
       return Optional.empty();
     }
     return Optional.of("for a restart, use spec.lifecycle.onPlannedRestart: Refill");

@@ -10,6 +10,7 @@ import io.acko.domain.failure.LastResort;
 import io.acko.domain.manifest.SchedulingConstraints;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.BreachedLimit;
+import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
@@ -56,9 +57,7 @@ final class RoomAdvice {
   static List<Problem> addTo(List<Problem> problems, ObservedCluster observed) {
     List<Problem> lacking =
         problems.stream()
-            .filter(
-                problem ->
-                    problem.lacksRoom() && problem.action().equals(problem.reason().action()))
+            .filter(problem -> problem.lacksRoom() && !evictsWithoutThreshold(problem, observed))
             .toList();
     if (lacking.isEmpty()) {
       return problems;
@@ -87,6 +86,20 @@ final class RoomAdvice {
             () ->
                 raisedLimits(observed).stream()
                     .anyMatch(limit -> limit.namespace().equals(namespace)));
+  }
+
+  /** More room does not end an eviction that no threshold of the servers explains. */
+  private static boolean evictsWithoutThreshold(Problem problem, ObservedCluster observed) {
+    return problem.reason() == Reason.RECORDS_EVICTED
+        && observed.aerospike().nodes().values().stream()
+            .flatMap(node -> node.known().stream())
+            .flatMap(node -> storage(node, problem.subject()))
+            .allMatch(
+                storage ->
+                    storage.evictionThreshold(CapacitySetting.EVICT_USED).isEmpty()
+                        && storage
+                            .evictionThreshold(CapacitySetting.EVICT_INDEXES_MEMORY)
+                            .isEmpty());
   }
 
   private static Optional<RoomAdvice> of(ObservedCluster observed) {
@@ -231,8 +244,7 @@ final class RoomAdvice {
     if (podsCanShareNodes()) {
       return edit + settings.filter(_ -> !returnsRecords).map(", or "::concat).orElse("") + command;
     }
-    String sideEffect =
-        returnsRecords ? ", although its restarts bring more deleted records back" : "";
+    String sideEffect = returnsRecords ? againstReturningRecords() : "";
     return settings
             .map(
                 other ->
@@ -242,6 +254,19 @@ final class RoomAdvice {
                 "provide %d Kubernetes nodes that can each run one of these pods, and %s"
                     .formatted(size, edit))
         + command;
+  }
+
+  /**
+   * Each restarted pod would give its deleted records to the pods that still have the small
+   * storage. The rollout would then wait for room halfway, unless the pods restart empty.
+   */
+  private String againstReturningRecords() {
+    if (observed.spec().lifecycle().refillsOnRestart()) {
+      return "";
+    }
+    return measured.layout().holdsAllReplicasWithout(1)
+        ? ", and in the same edit set spec.lifecycle.onPlannedRestart to Refill, so that the restarts bring no more deleted records back"
+        : ", although its restarts bring more deleted records back";
   }
 
   private boolean podsCanShareNodes() {

@@ -78,6 +78,7 @@ final class ServiceProblems {
     if (isUnchanged(observed, namespaces) && areSameWarnings(stored, current)) {
       problems.removeAll(current);
       problems.addAll(stored);
+      return problems.stream().sorted(Problem.BY_URGENCY).toList();
     }
     return RoomAdvice.addTo(problems, observed).stream().sorted(Problem.BY_URGENCY).toList();
   }
