@@ -78,6 +78,27 @@ class ReturningRecordsTest {
     assertThat(cluster.client().missing()).isZero();
   }
 
+  @Test
+  void oneEditOfTheSettingsIsEnoughIfNoPodCanBeAdded() {
+    String onePodPerNode = "{\"spec\":{\"podSpec\":{\"multiPodPerHost\":false}}}";
+    start();
+    write("kept", 33);
+    write("old", 22);
+    truncate("old");
+    write("new", 22);
+    cluster.patch(onePodPerNode).advance(SETTLING);
+    String action = problem(Reason.DATA_USED_PCT).action();
+    assertThat(action).startsWith("if ").contains("onPlannedRestart to Refill");
+    long bytes = Long.parseLong(action.replaceAll(".* filesize to (\\d+)M .*", "$1")) << 20;
+
+    cluster.edit(
+        spec -> spec.refill(true).storageEngine(JsonObject.build().put("filesize", bytes).build()));
+    cluster.awaitReady();
+
+    assertThat(cluster.status().problems()).noneMatch(Problem::lacksRoom);
+    assertThat(cluster.client().missing()).isZero();
+  }
+
   private void start() {
     cluster
         .spec()
