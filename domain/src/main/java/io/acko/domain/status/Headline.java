@@ -201,9 +201,13 @@ public record Headline(State state, List<Problem> shown, String message, String 
     return others;
   }
 
-  /** Returns the last resorts of all problems, each of them once. */
+  /**
+   * Returns the last resorts of all problems, each of them once. Those for a lost Kubernetes node
+   * come first, because they can bring a pod back with its volume.
+   */
   public static List<LastResort> lastResorts(ClusterStatus status) {
     return status.problems().stream()
+        .sorted(Comparator.comparing(problem -> !problem.is(Category.NODE)))
         .flatMap(problem -> problem.lastResorts().stream())
         .distinct()
         .toList();

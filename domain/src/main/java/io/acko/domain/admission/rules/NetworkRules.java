@@ -146,7 +146,7 @@ final class NetworkRules {
     }
     String effect =
         input.names().defaults().restrictsClients()
-            ? "is not set, so a new cluster locks out clients in other namespaces, which ACKO admitted"
+            ? "is not set, so a new cluster locks out clients in other namespaces, which the Go operator admitted"
             : "is not set, so every pod can read and delete the data";
     return Stream.of(
         RuleMatch.missing(

@@ -19,6 +19,7 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.topology.PendingPods;
+import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Headline;
 import io.acko.domain.status.Headline.State;
 import io.acko.domain.status.PossibleDataLoss;
@@ -137,6 +138,15 @@ class IncidentTest {
     assertThat(headline.state()).isEqualTo(State.DEGRADED);
     assertThat(headline.shown()).extracting(Problem::reason).containsExactly(expected);
     assertThat(headline.message()).doesNotContain("INFO");
+  }
+
+  @Test
+  void wayOutThatKeepsTheVolumeComesFirst() {
+    Problem outage = new Problem(Reason.CLUSTER_INCOMPLETE, LastResort.offer("delete", "records"));
+    Problem machine = new Problem(Reason.KUBERNETES_NODE_DOWN, LastResort.offer("taint", "memory"));
+    ClusterStatus status = ClusterStatus.builder().problems(List.of(outage, machine)).build();
+
+    assertThat(Headline.lastResorts(status)).map(LastResort::step).startsWith("taint", "delete");
   }
 
   @Test
