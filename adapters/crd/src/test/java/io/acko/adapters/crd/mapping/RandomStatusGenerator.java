@@ -180,8 +180,8 @@ final class RandomStatusGenerator {
                     name, new LostNode(new Uid(text()), text(), time(), random.nextBoolean())));
     return new PersistedOperatorState(
         new DisruptionState(
-            maybe(() -> new StableClusterSnapshot(text(), uids(), time(), storage())),
-            maybe(() -> new StableClusterSnapshot(text(), uids(), time(), storage())),
+            maybe(this::snapshot),
+            maybe(this::snapshot),
             lost,
             new Journal(some(this::pendingDisruption).toList()),
             maybe(
@@ -216,6 +216,10 @@ final class RandomStatusGenerator {
                     PossibleDataLoss.Kind.values()[
                         random.nextInt(PossibleDataLoss.Kind.values().length)])),
         maybe(this::time));
+  }
+
+  private StableClusterSnapshot snapshot() {
+    return new StableClusterSnapshot(text(), uids(), time(), storage(), some(this::text).toList());
   }
 
   private StorageSnapshot storage() {
