@@ -114,14 +114,8 @@ final class NamespaceInformers {
       detectors.put(kind, new CacheStalenessDetector(begin));
       errors.put(kind, factory.errors(kind));
     }
-  }
 
-  void start(ResourceEventHandler<HasMetadata> handler) {
-    informers.forEach(
-        (kind, informer) -> {
-          prepare(informer, handler);
-          informer.exceptionHandler(errors(kind));
-        });
+    // The watch of the templates can use an index before these informers are started.
     Function<GenericKubernetesResource, List<String>> template =
         one ->
             Stream.ofNullable(one.<Object>get("spec", "templateRef", "name"))
@@ -131,6 +125,14 @@ final class NamespaceInformers {
     Function<GenericKubernetesResource, List<String>> cluster =
         backup -> List.of(clusterOf(backup).toString());
     backups.values().forEach(informer -> informer.addIndexers(Map.of(BY_CLUSTER, cluster)));
+  }
+
+  void start(ResourceEventHandler<HasMetadata> handler) {
+    informers.forEach(
+        (kind, informer) -> {
+          prepare(informer, handler);
+          informer.exceptionHandler(errors(kind));
+        });
 
     // Runs before the informers start, so that their lists reuse its connection.
     discoverOptionalKinds(handler);
