@@ -116,8 +116,13 @@ public record ServiceState(
   private static boolean isForming(
       AerospikeNodeInfo node, Collection<AerospikeNodeInfo> responding) {
     ObservedMembership membership = node.membership();
+    // If the minimum is unknown, it is the likely reason why a server is in no cluster at all.
+    boolean awaitsMinimum =
+        node.minClusterSize()
+            .map(minimum -> minimum > responding.size())
+            .orElse(membership.size().is(0));
     if (hasJustStarted(node)
-        || node.minClusterSize().orElse(1) > responding.size()
+        || awaitsMinimum
         || membership.duplicateIds().map(ObservedMembership.NO_DUPLICATES::equals).is(false)) {
       return false;
     }
