@@ -11,7 +11,10 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.Disruption;
@@ -123,10 +126,27 @@ public final class ScaleDownVerificationPolicy implements ReconcilePolicy {
             context.observed().servers(),
             List.of(new AdminCommand.TipClear(seeds), new AdminCommand.AlumniReset()));
     return new PolicyResult.Apply(
-        List.of(clearSeeds),
+        Stream.concat(markStale(context, scaleDown), Stream.of(clearSeeds)).toList(),
         Optional.empty(),
         Optional.of(
             context.operatorState().withJournal(journal -> journal.without(scaleDown::equals))));
+  }
+
+  /**
+   * Marks the removed pod's PVCs before the scale-down leaves the journal. Afterwards, only their
+   * creation time would distinguish them from the PVCs of an unfinished scale-up, and a wrong clock
+   * could let a new pod start on them.
+   */
+  private static Stream<WriteStep> markStale(ReconcileContext context, Disruption scaleDown) {
+    return context.pvcs().all().stream()
+        .filter(
+            pvc ->
+                scaleDown.pods().containsKey(pvc.pod())
+                    && context.topology().forPod(pvc.pod()).isEmpty())
+        .filter(pvc -> !pvc.isOfOtherCluster(context.resource().uid()))
+        .map(Pvc::object)
+        .filter(pvc -> !pvc.terminating() && !ClusterPvcs.isMarkedStale(pvc))
+        .map(pvc -> WriteStep.Annotate.of(pvc, ObjectNames.STALE, "true"));
   }
 
   private static Stream<HostAndPort> seeds(

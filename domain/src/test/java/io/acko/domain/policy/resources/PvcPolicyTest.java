@@ -158,7 +158,7 @@ class PvcPolicyTest {
     TestCluster cluster = world("1Gi", true).withSpec(spec(2, "1Gi", true));
     WriteStep.Scale step = rescale(cluster);
     completeRemoval(cluster, step, "A2");
-    assertThat(next(cluster, Duration.ofMinutes(1)).getFirst())
+    assertThat(next(cluster, Duration.ofMinutes(1)).getLast())
         .isInstanceOf(WriteStep.SendInfoCommands.class);
     ObservedObject pvc = claim(cluster, LAST);
 
@@ -174,10 +174,8 @@ class PvcPolicyTest {
   void keepsPvcWithoutCascadeDelete() {
     TestCluster cluster = world("1Gi", false).withSpec(spec(2, "1Gi", false));
     completeRemoval(cluster, rescale(cluster), "A2");
-    assertThat(next(cluster, Duration.ofMinutes(1)).getFirst())
-        .isInstanceOf(WriteStep.SendInfoCommands.class);
     ObservedObject pvc = claim(cluster, LAST);
-    assertThat(steps(cluster)).containsExactly(markedStale(pvc));
+    assertThat(next(cluster, Duration.ofMinutes(1))).hasSize(2).startsWith(markedStale(pvc));
     cluster.withObject(PvcFixtures.annotated(pvc, ObjectNames.STALE, "true"));
     assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();
   }

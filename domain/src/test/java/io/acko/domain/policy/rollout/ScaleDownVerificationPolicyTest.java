@@ -6,6 +6,7 @@ import static io.acko.domain.policy.ScaleDowns.rescale;
 import static io.acko.domain.policy.ScaleDowns.scalingDown;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.HostAndPort;
@@ -13,6 +14,7 @@ import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Problem;
@@ -216,6 +218,22 @@ class ScaleDownVerificationPolicyTest {
     cluster.pod("demo-0-0").responses().set("namespace/test/master_objects", "0");
     assertThat(next(cluster, Duration.ofMinutes(1)))
         .allMatch(step -> step instanceof WriteStep.Scale back && back.replicas() == 4);
+  }
+
+  @Test
+  void pvcIsMarkedStaleBeforeTheScaleDownIsForgotten() {
+    TestCluster cluster =
+        TestCluster.stable(Clusters.persistent(4)).withPvcs().withSpec(Clusters.persistent(3));
+    completeRemoval(cluster, rescale(cluster), "A1");
+
+    assertThat(next(cluster, Duration.ofMinutes(1)))
+        .anyMatch(WriteStep.SendInfoCommands.class::isInstance)
+        .filteredOn(
+            step ->
+                step instanceof WriteStep.Annotate(_, String name, _, _)
+                    && name.equals(ObjectNames.STALE))
+        .singleElement()
+        .matches(step -> step.target().name().endsWith("demo-0-3"));
   }
 
   @Test
