@@ -211,6 +211,19 @@ class RecordHoldersTest {
         .isEqualTo(current);
   }
 
+  @ParameterizedTest
+  @CsvSource({"2 3,true", "3,false", "2,false"})
+  void podThatHasJustJoinedHoldsRecordsInMemoryToo(String stopped, boolean lost) {
+    TestCluster cluster = TestCluster.stable(3).withSpec(TestCluster.spec(5));
+    cluster.addPod("demo-0-3", 0, "A1");
+    cluster.joined("A1").reconcile();
+
+    pods(stopped).forEach(cluster::without);
+    cluster.joined("A2");
+
+    assertThat(loss(cluster).isPresent()).isEqualTo(lost);
+  }
+
   @Test
   void lossOfTwoPodsThatHaveJustJoinedIsReported() {
     TestCluster cluster = stable(3, 2).withSpec(spec(5, 2));

@@ -32,11 +32,14 @@ final class RecoveryTracker {
    * that have joined to the known holders.
    */
   static DisruptionState track(DisruptionState state, SafetyContext context) {
-    if (context.observed().objects(ObjectKind.PERSISTENT_VOLUME_CLAIM).findAny().isEmpty()) {
-      return state;
-    }
     Optional<RecordHolders> holders = RecordHolders.latest(context);
     List<FormedCluster> clusters = FormedCluster.allOf(context.observed());
+    if (context.observed().objects(ObjectKind.PERSISTENT_VOLUME_CLAIM).findAny().isEmpty()) {
+      return holders
+          .flatMap(known -> withJoinedPodsInMemory(known, clusters))
+          .map(state::withHolders)
+          .orElse(state);
+    }
     if (clusters.size() == 1 && clusters.getFirst().hasFinishedMigrations()) {
       FormedCluster cluster = clusters.getFirst();
       if (holders
@@ -88,13 +91,7 @@ final class RecoveryTracker {
                     .filter(count -> holders.couldHoldAllCopies(emptied, count))
                     .isPresent());
     List<String> known = hasSingleCopies ? intact : all;
-    List<String> seen =
-        clusters.stream()
-            .map(FormedCluster::pods)
-            .filter(pods -> !Collections.disjoint(pods, known))
-            .flatMap(List::stream)
-            .filter(pod -> !known.contains(pod))
-            .toList();
+    List<String> seen = joinedTo(known, clusters);
     List<String> joined = Stream.concat(seen.stream(), joinedUnseen(holders)).distinct().toList();
     if (joined.isEmpty()) {
       return Optional.empty();
@@ -106,6 +103,33 @@ final class RecoveryTracker {
     // The emptied holders stay listed until a cluster has formed, so that their loss is reported.
     boolean startsCopy = hasSingleCopies && (emptied.isEmpty() || !seen.isEmpty());
     return Optional.of(startsCopy ? before.copiedFrom(intact, added) : before.withMembersOf(added));
+  }
+
+  /**
+   * Without PVCs, no stopped pod keeps records, so there are no sources. A pod that has joined
+   * still counts, because records are lost if it stops together with another holder.
+   */
+  private static Optional<StableClusterSnapshot> withJoinedPodsInMemory(
+      RecordHolders holders, List<FormedCluster> clusters) {
+    StableClusterSnapshot before = holders.snapshot();
+    List<String> joined =
+        Stream.concat(joinedTo(holders.pods(), clusters).stream(), joinedUnseen(holders))
+            .distinct()
+            .toList();
+    return joined.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            before.withMembersOf(snapshot(holders.context(), before.clusterKey(), joined)));
+  }
+
+  /** Returns the other members of each cluster that has one of the known pods. */
+  private static List<String> joinedTo(List<String> known, List<FormedCluster> clusters) {
+    return clusters.stream()
+        .map(FormedCluster::pods)
+        .filter(pods -> !Collections.disjoint(pods, known))
+        .flatMap(List::stream)
+        .filter(pod -> !known.contains(pod))
+        .toList();
   }
 
   /**
@@ -142,8 +166,16 @@ final class RecoveryTracker {
         .filter(pod -> pod.server() != ServerContainerState.ABSENT && !pod.isServerStarted())
         .filter(
             pod ->
-                countsMore || (allStopped && pod.terminating() && !pod.server().isKnownToBeDown()))
+                countsMore
+                    || ranOnLostNode(pod)
+                    || (allStopped && pod.terminating() && !pod.server().isKnownToBeDown()))
         .map(ObservedPod::name);
+  }
+
+  /** A server that ran when its Kubernetes node became unreachable may have joined just before. */
+  private static boolean ranOnLostNode(ObservedPod pod) {
+    return pod.server() == ServerContainerState.UNKNOWN
+        && pod.containers().containerRunId().isPresent();
   }
 
   /**

@@ -20,8 +20,10 @@ import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.Reason;
 import io.acko.domain.status.StableClusterSnapshot;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -41,6 +43,9 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
 
   /** The members of the last stable state. */
   private List<Member> members = List.of();
+
+  /** The other pods whose servers have run since the last stable state, by name. */
+  private final Map<String, Member> added = new TreeMap<>();
 
   /** The keys of the tracked records that existed in the last stable state. */
   private List<String> records = List.of();
@@ -90,6 +95,14 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
                             .flatMap(name -> store.get(pod.key().sibling(Kinds.PVC, name)).stream())
                             .toList()))
             .toList();
+    List<ObjectKey> known = members.stream().map(one -> one.pod().key()).toList();
+    atReconcileStart.stream()
+        .filter(
+            one ->
+                one.server().isPresent()
+                    && !one.pod().isPreflightPod()
+                    && !known.contains(one.pod().key()))
+        .forEach(one -> added.putIfAbsent(one.pod().key().name(), one));
   }
 
   @Override
@@ -167,6 +180,7 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
         atReconcileStart.stream()
             .filter(one -> stable.pods().containsValue(one.pod().uid()))
             .toList();
+    added.clear();
     if (members.size() < stable.pods().size() || members.stream().anyMatch(this::hasStopped)) {
       // The operator's observation is outdated. Compare the servers at its next observation.
       return;
@@ -215,7 +229,13 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
             .filter(one -> !hasLostStorage(one))
             .filter(one -> !(hasStopped(one) && removed.contains(one.pod().key().name())))
             .count();
-    long emptied = stable.pods().size() - intact;
+    // A server holds replicas as soon as it has joined.
+    long lostAfterJoining =
+        added.values().stream()
+            .filter(one -> one.server().orElseThrow().clusterView().size() > 1)
+            .filter(this::hasLostStorage)
+            .count();
+    long emptied = stable.pods().size() - intact + lostAfterJoining;
     long replicas =
         members.stream()
             .filter(this::hasLostStorage)
