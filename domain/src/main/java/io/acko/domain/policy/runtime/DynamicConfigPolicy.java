@@ -186,7 +186,10 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
    */
   private static List<String> withTemporarySettings(ReconcileContext context) {
     int members = context.safety().members().size();
-    boolean hasAbsentMember = AbsentMembers.of(context.safety()).isPresent();
+    // A terminating pod begins its hold while its server is still a member.
+    boolean hasAbsentMember =
+        AbsentMembers.of(context.safety()).isPresent()
+            || context.observed().pods().stream().anyMatch(ObservedPod::terminating);
     return context.observed().pods().stream()
         .filter(ObservedPod::hasMigrationAgent)
         .map(ObservedPod::name)

@@ -661,4 +661,25 @@ class DynamicConfigPolicyTest {
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(threads).equals("4"));
     assertThat(ofKind(WriteStep.RestartPod.class)).isEmpty();
   }
+
+  @Test
+  void newMigrationSettingDoesNotOverwriteTheHoldOfATerminatingPod() {
+    TestCluster cluster =
+        world(true)
+            .withAgents()
+            .reporting("service/migrate-threads", "0")
+            .reporting("service/migrate-max-num-incoming", "0");
+    cluster.pod("demo-0-0").terminating();
+    cluster.withSpec(
+        ClusterSpec.read(
+            cluster
+                .spec()
+                .document()
+                .overlaidBy(
+                    Doc.of("{aerospikeConfig: {service: {migrate-max-num-incoming: 8}}}"))));
+
+    runScenario(cluster, 3);
+
+    assertThat(cluster.status().phaseReason()).contains("temporary migration settings");
+  }
 }

@@ -91,7 +91,8 @@ class PastFailuresTest {
     "a pod loses its volume after it has served alone, short, 3004460",
     "a machine is lost just before an orphan is replaced, durability, 3005521",
     "the clock is a day behind when a scale-down is reverted, durability, 3007261",
-    "a machine dies with an old pod and one that has just joined, durability, 3007741"
+    "a machine dies with an old pod and one that has just joined, durability, 3007741",
+    "a migration setting is edited while a drained pod begins a hold, short, 3007814"
   })
   void hasNoViolations(String situation, String profile, long seed) {
     SimulationResult outcome = Simulation.run(Scenario.of(Profile.parse(profile), seed));
