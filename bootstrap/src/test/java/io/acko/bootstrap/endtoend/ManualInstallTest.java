@@ -39,10 +39,8 @@ class ManualInstallTest {
       client.resource(MonitoringEndToEndTest.definition("PrometheusRule")).create();
       shell.runScript("kubectl apply --server-side -f chart/files/crds");
       var definitions = client.apiextensions().v1().customResourceDefinitions();
-      await()
-          .atMost(OperatorFixture.TIMEOUT)
-          .until(() -> definitions.list().getItems().stream().allMatch(CrdStatus::isServed));
-      // Discovery lists a CRD some time after it is established.
+      definitions.list().getItems().forEach(crd -> CrdStatus.awaitServed(client, crd));
+      // kubectl reads the aggregated discovery document, which is updated separately.
       await()
           .atMost(OperatorFixture.TIMEOUT)
           .untilAsserted(() -> shell.runScript("kubectl apply -f samples/memory-3.yaml"));

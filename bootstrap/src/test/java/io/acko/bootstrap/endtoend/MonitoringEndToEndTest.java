@@ -2,6 +2,7 @@ package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.testkit.cluster.CrdStatus;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.fabric8.kubernetes.api.model.Container;
@@ -111,8 +112,7 @@ class MonitoringEndToEndTest {
 
   private static void install(OperatorFixture rig) {
     definitions().forEach(one -> rig.client.resource(one).serverSideApply());
-    definitions()
-        .forEach(one -> OperatorFixture.awaitServed(rig.client, one.getMetadata().getName()));
+    definitions().forEach(one -> CrdStatus.awaitServed(rig.client, one));
   }
 
   private static List<CustomResourceDefinition> definitions() {

@@ -3,6 +3,7 @@ package io.acko.bootstrap.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.acko.adapters.testkit.cluster.CrdStatus;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.domain.plan.Manifest;
@@ -308,6 +309,7 @@ class NetworkEndToEndTest {
       CustomResourceDefinition cilium =
           rig.client.getKubernetesSerialization().unmarshal(CILIUM, CustomResourceDefinition.class);
       rig.client.resource(cilium).serverSideApply();
+      CrdStatus.awaitServed(rig.client, cilium);
       try {
         rig.awaitStatus(
             NAME,

@@ -28,7 +28,6 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
-import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionSpec;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.MixedOperation;
@@ -45,7 +44,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ConditionTimeoutException;
 
@@ -147,24 +145,8 @@ final class OperatorFixture implements AutoCloseable {
     CustomResourceDefinition found = client.resource(crd).get();
     if (found == null || !revision(found).equals(APPLIED_CRDS.get(name))) {
       APPLIED_CRDS.put(name, revision(client.resource(crd).serverSideApply()));
-      awaitServed(client, name);
+      CrdStatus.awaitServed(client, crd);
     }
-  }
-
-  /** Waits until a CRD is established and in API discovery, which follows a moment later. */
-  static void awaitServed(KubernetesClient client, String name) {
-    var crd = client.apiextensions().v1().customResourceDefinitions().withName(name);
-    await("an established CRD").atMost(TIMEOUT).until(() -> CrdStatus.isServed(crd.get()));
-    CustomResourceDefinitionSpec spec = crd.require().getSpec();
-    String version = spec.getGroup() + "/" + spec.getVersions().getFirst().getName();
-    await(name + " in API discovery")
-        .atMost(TIMEOUT)
-        .pollDelay(Duration.ZERO)
-        .until(
-            () ->
-                Stream.ofNullable(client.getApiResources(version))
-                    .flatMap(list -> list.getResources().stream())
-                    .anyMatch(one -> one.getName().equals(spec.getNames().getPlural())));
   }
 
   private static String revision(CustomResourceDefinition crd) {

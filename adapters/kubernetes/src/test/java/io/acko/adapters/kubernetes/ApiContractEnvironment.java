@@ -45,7 +45,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
@@ -92,16 +91,12 @@ public final class ApiContractEnvironment implements ContractEnvironment, AutoCl
   /** Installs more CRDs, unless they exist. */
   public void install(CustomResourceDefinitions... kinds) {
     Stream.of(kinds)
-        .filter(kind -> !CrdStatus.isServed(client.resource(kind.parsed()).get()))
+        .filter(kind -> !CrdStatus.isServed(client, kind.parsed()))
         .forEach(kind -> install(client, kind));
   }
 
   private static void install(KubernetesClient client, CustomResourceDefinitions kind) {
-    var definition = kind.parsed();
-    client.resource(definition).serverSideApply();
-    client
-        .resource(definition)
-        .waitUntilCondition(CrdStatus::isServed, TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    CrdStatus.awaitServed(client, client.resource(kind.parsed()).serverSideApply());
   }
 
   public KubernetesClient client() {

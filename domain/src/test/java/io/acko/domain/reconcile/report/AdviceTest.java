@@ -201,7 +201,7 @@ class AdviceTest {
   }
 
   @Test
-  void nobodyIsToldToWaitForAChangeWhileTheServersFormNoCluster() {
+  void doesNotAdviseWaitingForAChangeWhileTheServersFormNoCluster() {
     start(3, "");
     report(FULL + " statistics/migrate_allowed=false");
     edit("size: 5");

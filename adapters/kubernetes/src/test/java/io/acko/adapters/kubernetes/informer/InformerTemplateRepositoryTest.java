@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.crd.CustomResourceDefinitions;
+import io.acko.adapters.testkit.cluster.CrdStatus;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.domain.failure.ReadResult;
@@ -27,7 +28,8 @@ class InformerTemplateRepositoryTest {
   @Test
   void tracksTemplateCreationAndDeletion() {
     try (KubernetesClient client = controlPlane.newClient()) {
-      client.resource(CustomResourceDefinitions.TEMPLATES.parsed()).serverSideApply();
+      CrdStatus.awaitServed(
+          client, client.resource(CustomResourceDefinitions.TEMPLATES.parsed()).serverSideApply());
       InformerTemplateRepository catalog = new InformerTemplateRepository(client);
       assertThat(catalog.template("small")).isInstanceOf(ReadResult.Unknown.class);
       List<String> changed = new CopyOnWriteArrayList<>();
@@ -59,11 +61,12 @@ class InformerTemplateRepositoryTest {
                               .found()
                               .flatMap(found -> found.text("spec", "size")))
                       .contains("3"));
-      assertThat(changed).containsOnly("small");
+      // The informer calls its handlers after it has updated the cache.
+      await().atMost(TIMEOUT).untilAsserted(() -> assertThat(changed).containsOnly("small"));
       int reported = changed.size();
       client.resource(template).delete();
       await().atMost(TIMEOUT).until(() -> catalog.template("small") instanceof ReadResult.NotFound);
-      assertThat(changed).as("the deletion is reported").hasSizeGreaterThan(reported);
+      await("a report of the deletion").atMost(TIMEOUT).until(() -> changed.size() > reported);
       catalog.stop();
     }
   }

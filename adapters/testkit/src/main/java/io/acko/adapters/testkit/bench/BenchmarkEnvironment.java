@@ -122,8 +122,7 @@ public final class BenchmarkEnvironment implements AutoCloseable {
 
   private static boolean areServed(KubernetesClient client) {
     return CustomResourceDefinitions.all().stream()
-        .map(ours -> client.resource(ours.parsed()).get())
-        .allMatch(CrdStatus::isServed);
+        .allMatch(ours -> CrdStatus.isServed(client, ours.parsed()));
   }
 
   private static void rejectRealNodes(KubernetesClient client) {
