@@ -1,6 +1,7 @@
 package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.testkit.controlplane.AuditEntry;
 import io.acko.adapters.testkit.controlplane.AuditLog;
@@ -9,6 +10,8 @@ import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
 import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfigurationBuilder;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -123,6 +127,7 @@ class CircuitBreakerEndToEndTest {
       ValidatingWebhookConfiguration broken = failingStatefulSetWebhook(rig);
       rig.client.resource(broken).create();
       try {
+        awaitStatefulSetDryRun(rig, error -> error.contains("failed calling webhook"));
         AuditLog.Mark begin = controlPlane.auditLog().mark();
         rig.applyText(Files.readString(Path.of("samples/memory-3.yaml")));
         failsTenTimes(rig);
@@ -148,9 +153,34 @@ class CircuitBreakerEndToEndTest {
       } finally {
         rig.client.resource(broken).delete();
       }
+      awaitStatefulSetDryRun(rig, String::isEmpty);
       rig.clock.forward(Duration.ofMinutes(3));
       rig.awaitPhase(NAME, "Completed");
       assertThat(rig.status(NAME, "failedReconcileCount")).isIn("", "0");
+    }
+  }
+
+  /** The API server notices a new or deleted webhook configuration only after a moment. */
+  private static void awaitStatefulSetDryRun(OperatorFixture rig, Predicate<String> error) {
+    String probe =
+        """
+        apiVersion: apps/v1
+        kind: StatefulSet
+        metadata: {name: probe}
+        spec:
+          serviceName: probe
+          selector: {matchLabels: {app: probe}}
+          template:
+            metadata: {labels: {app: probe}}
+            spec: {containers: [{name: probe, image: probe}]}
+        """;
+    var config =
+        new ConfigBuilder(rig.client.getConfiguration()).withRequestRetryBackoffLimit(0).build();
+    try (var client = new KubernetesClientBuilder().withConfig(config).build()) {
+      var dryRun = client.resource(probe).inNamespace(rig.namespace.name()).dryRun(true);
+      await("the changed webhook configuration")
+          .atMost(OperatorFixture.TIMEOUT)
+          .until(() -> WebhookFixture.errorOf(dryRun::create), error);
     }
   }
 

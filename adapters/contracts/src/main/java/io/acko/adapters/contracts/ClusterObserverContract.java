@@ -180,8 +180,13 @@ public abstract class ClusterObserverContract {
 
     assertThat(view.kubernetes().seenUpTo().keySet())
         .containsExactlyInAnyOrderElementsOf(ObjectKind.watched());
-    ResourceVersion upTo = view.kubernetes().seenUpTo().get(ObjectKind.CONFIG_MAP);
-    assertThat(requireNonNull(upTo).isAtLeast(written.version())).isTrue();
+    // The synced version is a lower bound, so it can follow the object with a delay.
+    sees(
+        cluster,
+        seen -> {
+          ResourceVersion upTo = seen.kubernetes().seenUpTo().get(ObjectKind.CONFIG_MAP);
+          return requireNonNull(upTo).isAtLeast(written.version());
+        });
   }
 
   /**

@@ -176,7 +176,8 @@ class UnreachableServerTest {
     await()
         .atMost(MAX_WAIT)
         .until(() -> observer.observe(cluster.key()) instanceof ReadResult.Found);
-    assertThat(dirty).contains(cluster.key());
+    // The handlers run after the cache has changed.
+    await().atMost(MAX_WAIT).untilAsserted(() -> assertThat(dirty).contains(cluster.key()));
   }
 
   @Test

@@ -29,6 +29,7 @@ class LeaderElectionLoopTest {
 
   private final ControlPlane controlPlane;
   private KubernetesClient client;
+  private KubernetesClient admin;
   private ScratchNamespace namespace;
 
   LeaderElectionLoopTest(ControlPlane controlPlane) {
@@ -40,13 +41,16 @@ class LeaderElectionLoopTest {
     client =
         KubernetesClients.of(Optional.of(controlPlane.kubeconfig()), Optional.empty())
             .create("test", REQUEST, new RequestMetrics());
-    namespace = ScratchNamespace.create(client, "lease");
+    // The requests of the test itself are not repeated, so they need a longer timeout.
+    admin = controlPlane.newClient();
+    namespace = ScratchNamespace.create(admin, "lease");
   }
 
   @AfterEach
   void end() {
     controlPlane.restore();
     namespace.close();
+    admin.close();
     client.close();
   }
 
@@ -127,7 +131,7 @@ class LeaderElectionLoopTest {
   }
 
   private io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec lease() {
-    return client.leases().inNamespace(namespace.name()).withName("operator").get().getSpec();
+    return admin.leases().inNamespace(namespace.name()).withName("operator").get().getSpec();
   }
 
   /** One operator replica with its own connection. */

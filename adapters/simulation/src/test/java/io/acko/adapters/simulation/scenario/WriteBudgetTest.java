@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 /** Limits the API server writes for creating a cluster. */
 class WriteBudgetTest {
   /**
-   * Two of the writes publish the minimum cluster size: the ConfigMap and its event. The limit is
-   * reached if the servers join one by one, because each migration is reported.
+   * One of the writes publishes the minimum cluster size in the ConfigMap. The limit is reached if
+   * the servers join one by one, because each migration is reported.
    */
   private static final int MAX_WRITES = 16;
 

@@ -43,6 +43,10 @@ class SlowReviewTest {
   void stuckReviewTimesOutWithoutBlockingOthers() {
     try (WebhookFixture rig = new WebhookFixture(admission(), Duration.ofSeconds(1))) {
       HttpClient client = rig.client();
+      // The first review loads many classes, which can take longer than the limit.
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> rig.post(client, WebhookFixture.CLUSTERS, QUICK).statusCode() == 200);
       List<CompletableFuture<HttpResponse<String>>> slow = new ArrayList<>();
       for (int i = 0; i < 3; i++) {
         slow.add(
