@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  * @param lastStable the last observation of a stable cluster; absent if the cluster was never
  *     observed to be stable
  * @param holders the pods that hold the records now, if they differ from {@code lastStable}. That
- *     happens when the cluster has recovered without a pod, or another pod has joined. The holders
- *     are recorded only for a cluster with PVCs
+ *     happens when the cluster has recovered without a pod, or another pod has joined. A recovery
+ *     is recorded only for a cluster with PVCs
  * @param lostNodes the Aerospike nodes that have left since the cluster was stable, by pod name. A
  *     node that returns stays listed until the cluster is stable again, because it may have
  *     returned without data

@@ -31,6 +31,7 @@ import io.acko.domain.disruption.facts.RequiredMembers;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
@@ -89,6 +90,85 @@ class RecordHoldersTest {
     assertThat(couldHoldAllCopies(cluster, "0 3")).isFalse();
     assertThat(couldHoldAllCopies(cluster, "0 1")).isTrue();
     assertThat(departing(cluster, "demo-0-0")).containsExactly("demo-0-0");
+  }
+
+  @Test
+  void podOnALostNodeDoesNotBecomeAHolderAgainAfterTheRecovery() {
+    TestCluster cluster = stable(4, 2);
+
+    loseNodeOf(cluster, "demo-0-3").reconcile();
+
+    assertThat(minimum(cluster)).isEqualTo(2);
+    assertThat(holders(cluster).pods()).isEqualTo(pods("0 1 2"));
+  }
+
+  @Test
+  void newPodOnALostNodeIsAHolderOnlyUntilTheRecovery() {
+    TestCluster cluster = stable(3, 2).withSpec(spec(4, 2));
+    cluster.addPod("demo-0-3", 0, "A1").createdAt(cluster.now());
+    cluster.later(Duration.ofMinutes(1));
+
+    loseNodeOf(cluster, "demo-0-3").reporting(MIGRATIONS, "7").withPvcs().reconcile();
+    assertThat(holders(cluster).pods()).isEqualTo(pods("0 1 2 3"));
+
+    cluster.reporting(MIGRATIONS, "0").reconcile();
+    assertThat(minimum(cluster)).isEqualTo(2);
+    assertThat(holders(cluster).pods()).isEqualTo(pods("0 1 2"));
+  }
+
+  @Test
+  void podOnALostNodeStaysBehindWhenAllHoldersStop() {
+    TestCluster cluster = stable(4, 2);
+    loseNodeOf(cluster, "demo-0-3").reconcile();
+
+    cluster.pod("demo-0-3").terminating();
+    pods("0 1 2").forEach(cluster::without);
+
+    assertThat(minimum(cluster)).isEqualTo(2);
+    assertThat(holders(cluster).pods()).isEqualTo(pods("0 1 2"));
+  }
+
+  @Test
+  void podThatWasCreatedAfterTheRecoveryMayHaveJoinedBeforeItsNodeWasLost() {
+    TestCluster cluster = stable(4, 2).without("demo-0-3");
+    recovered(cluster, "A1");
+    cluster.later(Duration.ofMinutes(1)).withSpec(spec(5, 2));
+    cluster.addPod("demo-0-4", 0, "A1").createdAt(cluster.now());
+
+    loseNodeOf(cluster, "demo-0-4").reporting(MIGRATIONS, "7").withPvcs().reconcile();
+
+    assertThat(holders(cluster).pods()).isEqualTo(pods("0 1 2 4"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "UNKNOWN,UNREACHABLE,true",
+    "RUNNING,UNREACHABLE,true",
+    "RUNNING,READY,false",
+    "ENDED,UNREACHABLE,false"
+  })
+  void newPodOnALostNodeMayHaveHadTheOtherCopiesInMemory(
+      ServerContainerState server, KubernetesNodeHealth.State node, boolean lost) {
+    TestCluster cluster = TestCluster.stable(3).withSpec(TestCluster.spec(4));
+    cluster.addPod("demo-0-3", 0, "A1").on("c");
+
+    loseNodeOf(cluster.without("demo-0-2"), "demo-0-3").pod("demo-0-3").server(server);
+    Degradation.node(cluster, node, cluster.now()).reconcile();
+
+    assertThat(loss(cluster.without("demo-0-3")).isPresent()).isEqualTo(lost);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0,true", "1,false"})
+  void singleNodeInMemoryKeepsItsRecordsWhenASecondNodeJoins(String stopped, boolean lost) {
+    TestCluster cluster =
+        TestCluster.stable(TestCluster.spec(1), 1).withCopies(2).withSpec(TestCluster.spec(2));
+    cluster.addPod("demo-0-1", 0, "A1");
+    migrating(cluster, "A1");
+
+    pods(stopped).forEach(cluster::without);
+
+    assertThat(loss(cluster.joined("A2")).isPresent()).isEqualTo(lost);
   }
 
   @Test
@@ -625,6 +705,12 @@ class RecordHoldersTest {
 
   private static List<String> emptied(TestCluster cluster, String namespace) {
     return holders(cluster).emptied(namespace, cluster.operatorState().disruption().refill());
+  }
+
+  private static TestCluster loseNodeOf(TestCluster cluster, String pod) {
+    cluster.pod(pod).server(ServerContainerState.UNKNOWN);
+    cluster.joined("A2").pod(pod).unreachable();
+    return cluster;
   }
 
   private static TestCluster grownFromOnePod() {

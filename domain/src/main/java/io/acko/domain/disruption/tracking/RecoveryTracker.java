@@ -5,6 +5,7 @@ import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RequiredMembers;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ObjectKind;
@@ -106,8 +107,9 @@ final class RecoveryTracker {
   }
 
   /**
-   * Without PVCs, no stopped pod keeps records, so there are no sources. A pod that has joined
-   * still counts, because records are lost if it stops together with another holder.
+   * Without PVCs, no stopped pod keeps records, so only a node that ran alone is a source. A pod
+   * that has joined still counts, because records are lost if it stops together with another
+   * holder.
    */
   private static Optional<StableClusterSnapshot> withJoinedPodsInMemory(
       RecordHolders holders, List<FormedCluster> clusters) {
@@ -116,10 +118,14 @@ final class RecoveryTracker {
         Stream.concat(joinedTo(holders.pods(), clusters).stream(), joinedUnseen(holders))
             .distinct()
             .toList();
-    return joined.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            before.withMembersOf(snapshot(holders.context(), before.clusterKey(), joined)));
+    if (joined.isEmpty()) {
+      return Optional.empty();
+    }
+    StableClusterSnapshot added = snapshot(holders.context(), before.clusterKey(), joined);
+    return Optional.of(
+        holders.pods().size() == 1
+            ? before.copiedFrom(holders.pods(), added)
+            : before.withMembersOf(added));
   }
 
   /** Returns the other members of each cluster that has one of the known pods. */
@@ -163,19 +169,44 @@ final class RecoveryTracker {
             .anyMatch(node -> node.membership().size().map(size -> size > explained).is(true));
     boolean allStopped = holders.pods().stream().allMatch(holders::hasStopped);
     return others.stream()
-        .filter(pod -> pod.server() != ServerContainerState.ABSENT && !pod.isServerStarted())
+        .filter(pod -> pod.server() != ServerContainerState.ABSENT)
         .filter(
             pod ->
-                countsMore
-                    || ranOnLostNode(pod)
-                    || (allStopped && pod.terminating() && !pod.server().isKnownToBeDown()))
+                (countsMore && !pod.isServerStarted())
+                    || (ranOnLostNode(context, pod)
+                        ? !hasRecoveredWithout(holders, pod)
+                        : allStopped && pod.terminating() && !pod.server().isKnownToBeDown()))
         .map(ObservedPod::name);
   }
 
-  /** A server that ran when its Kubernetes node became unreachable may have joined just before. */
-  private static boolean ranOnLostNode(ObservedPod pod) {
-    return pod.server() == ServerContainerState.UNKNOWN
+  /**
+   * A server that ran when its Kubernetes node became unreachable may have joined just before. If
+   * the pod was not ready yet, its status does not change, and only the Node shows the failure.
+   */
+  private static boolean ranOnLostNode(SafetyContext context, ObservedPod pod) {
+    boolean isLost =
+        pod.server() == ServerContainerState.UNKNOWN
+            || (NodeOutage.of(context.observed(), pod).isPresent()
+                && context.node(pod.name()).known().isEmpty());
+    return isLost
+        && !pod.server().isKnownToBeDown()
         && pod.containers().containerRunId().isPresent();
+  }
+
+  /**
+   * Returns whether the holders come from a recovery during which this pod already existed. A pod
+   * on a lost Kubernetes node looks the same until that node returns. It must not count as a holder
+   * again, or the next failure would be an outage.
+   */
+  private static boolean hasRecoveredWithout(RecordHolders holders, ObservedPod pod) {
+    StableClusterSnapshot latest = holders.snapshot();
+    Optional<StableClusterSnapshot> stable = holders.context().lastStable();
+    if (stable.filter(one -> one.clusterKey().equals(latest.clusterKey())).isPresent()) {
+      return false;
+    }
+    // The two times come from different clocks, so they decide only for a pod without a history.
+    return stable.filter(one -> one.pods().containsValue(pod.uid())).isPresent()
+        || pod.creationTime().filter(latest.since()::isAfter).isPresent();
   }
 
   /**

@@ -38,7 +38,7 @@ class RandomCallsTest {
   }
 
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {84, 88, 94})
+  @ValueSource(longs = {84, 88, 94, 124})
   void fewSeedsFailOnlyForTheirOwnCalls(long seed, @TempDir Path directory) throws IOException {
     new RandomCalls(seed, directory).run();
   }
