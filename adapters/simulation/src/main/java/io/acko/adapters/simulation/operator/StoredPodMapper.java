@@ -136,7 +136,9 @@ final class StoredPodMapper {
   }
 
   private static ServerContainerState server(PodState state) {
-    if (state.nodeUnreachable()) {
+    // Kubernetes only marks the pods of a lost node as unready. If the containers were not ready
+    // before, the status of the pod does not show that its node is lost.
+    if (state.nodeUnreachable() && state.containersReady()) {
       return ServerContainerState.UNKNOWN;
     }
     if (state.running()) {
