@@ -99,7 +99,8 @@ public final class BulkRecords {
             profile.expiring() * depth / EXPIRATION_SPREAD.toMillis(), evicted, profile.expiring());
   }
 
-  void bringBackDead() {
-    returned = profile.dead();
+  /** Makes this many dead records per partition live again, but no more than there are. */
+  void bringBackDead(long records) {
+    returned += Math.min(dead(), records);
   }
 }

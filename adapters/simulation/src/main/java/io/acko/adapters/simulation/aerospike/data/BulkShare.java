@@ -18,8 +18,8 @@ public final class BulkShare {
   private int partitionsWithDead;
   private long evictedEarlier;
 
-  /** Whether the cold start loaded the dead records as live records. */
-  private boolean loadedDead;
+  /** The dead records per partition that the cold start has loaded and not yet passed on. */
+  private long loadedDead;
 
   BulkShare(NodeNamespace owner) {
     this.owner = owner;
@@ -89,9 +89,12 @@ public final class BulkShare {
    */
   void coldStart(BulkShare left, long cutoffMillis) {
     bulk = left.bulk;
-    loadedDead = cutoffMillis == 0 && left.dead() > 0;
-    recordsAtRebalance = left.records() + (loadedDead ? left.dead() : 0);
-    partitionsWithDead = loadedDead ? 0 : left.partitionsWithDead;
+    long loaded = cutoffMillis == 0 ? left.dead() : 0;
+    // All partitions have the same count in this model. A node that has gained partitions since the
+    // eviction must not end up with more returned records than it had on its disk.
+    loadedDead = Math.ceilDiv(loaded, Math.max(1, left.partitions));
+    recordsAtRebalance = left.records() + loaded;
+    partitionsWithDead = loaded > 0 ? 0 : left.partitionsWithDead;
     evict(cutoffMillis);
   }
 
@@ -108,9 +111,8 @@ public final class BulkShare {
     if (bulk.live() == 0) {
       return;
     }
-    if (loadedDead) {
-      bulk.bringBackDead();
-    }
+    bulk.bringBackDead(loadedDead);
+    loadedDead = 0;
     List<NodeId> nodes = table.members().stream().map(member -> member.node().id()).toList();
     partitions = bulk.partitions(nodes, table.replicas()).getOrDefault(owner.node().id(), 0);
     masterPartitions = bulk.partitions(nodes, 1).getOrDefault(owner.node().id(), 0);
