@@ -112,14 +112,14 @@ final class LifecycleScenario {
     env.engine().run(WHILE);
   }
 
-  /** The drained pod stays away for longer than a default hold of migrations. */
+  /** The drained pod stays away for longer than the tested limit of a hold, 30 minutes. */
   private void upgradeAndDrainHalfFull() {
     BulkFill.to(env, 55);
     want("spec.image", JsonValue.of("aerospike:ce-8.1.1.9"));
     env.engine().run(WHILE);
     env.kubernetes().setNodes(List.of());
     new NodeFaults(env).drain(env.user().pods().getFirst());
-    env.engine().run(WHILE);
+    env.engine().run(Duration.ofHours(1));
   }
 
   private void loseNodeOf(StoredObject pod) {
