@@ -112,7 +112,13 @@ final class StorageRules {
               "spec.rackConfig.racks[*].storage.deleteLocalStorageOnRestart",
               "has no effect in a rack, because only the value in spec.storage is used",
               "remove it from the rack",
-              ifTrue()));
+              ifTrue()),
+          ValidationRule.warning(
+              "local-class-list-of-rack",
+              "spec.rackConfig.racks[*].storage.localStorageClasses",
+              "has no effect in a rack, because only the list in spec.storage is used",
+              "remove it from the rack",
+              ifField(field -> !field.value().asList().isEmpty())));
 
   private StorageRules() {}
 
