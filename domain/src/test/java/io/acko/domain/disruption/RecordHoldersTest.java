@@ -551,6 +551,25 @@ class RecordHoldersTest {
         .isEqualTo(factor == 2);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "3,2,4,true,2",
+    "3,2,3 4,true,3",
+    "3,2,3 4,false,2",
+    "4,3,3 4,true,3",
+    "4,3,2 3 4,true,4",
+    "2,3,2 3 4,true,3"
+  })
+  void factorIsNotLoweredToTheNumberOfPodsThatAreRefilling(
+      int present, int desired, String left, boolean areBack, int expected) {
+    TestCluster cluster = stable(5, present).withUnappliedSpec(spec(5, desired));
+    pods(left).forEach(areBack ? pod -> replaceWithEmptyPod(cluster, pod) : cluster::without);
+    cluster.joined("A1").reporting("namespace/test/replication-factor", String.valueOf(present));
+
+    assertThat(DeferredFactors.inEffect(cluster.safety()).byNamespace())
+        .containsEntry("test", expected);
+  }
+
   @Test
   void pvcWithoutAPodIsCurrentUntilTheOtherNodesHaveItsRecords() {
     TestCluster cluster = stable(3, 2).without("demo-0-2");

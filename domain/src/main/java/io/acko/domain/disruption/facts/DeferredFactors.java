@@ -19,12 +19,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Postpones lowering a replication factor to 1 (ADR 0024).
+ * Postpones lowering a replication factor (ADR 0024).
  *
  * <p>One edit can lower the factor to 1 and also restart or remove pods. The operator then keeps
  * the present factor until those pods have been restarted or removed, because stopping a pod loses
- * nothing while there is a second replica. The operator also keeps the factor while a pod is away,
- * because it could not tell afterwards whether that pod had left with the only replica.
+ * nothing while there is a second replica.
+ *
+ * <p>The operator also keeps the factor if as many pods have left as the new factor has replicas.
+ * It could not tell afterwards whether these pods had left with all replicas of a record. A factor
+ * above 1 waits only if these pods are back, because the other nodes may otherwise need the room.
  */
 public final class DeferredFactors {
   private DeferredFactors() {}
@@ -40,6 +43,8 @@ public final class DeferredFactors {
   /** Returns the namespaces that keep their present factor for now, each with that factor. */
   public static SortedMap<String, Integer> of(SafetyContext context) {
     SortedMap<String, Integer> kept = new TreeMap<>();
+    List<String> awaited = awaitedPods(context);
+    boolean areBack = awaited.stream().allMatch(context::isServing);
     for (var desired : ReplicationFactors.of(context.spec()).byNamespace().entrySet()) {
       String name = desired.getKey();
       // If the user accepts the risk of one replica or of record evictions, the factor is lowered
@@ -49,12 +54,14 @@ public final class DeferredFactors {
       boolean isExpendable =
           context.spec().size() > 1
               && (consent.covers(name, Loss.UPDATES) || consent.coversEvictions(name));
-      int present = desired.getValue() == 1 && !isExpendable ? presentFactor(context, name) : 1;
-      if (present > 1) {
+      int factor = desired.getValue();
+      boolean mayWait = !isExpendable && (factor == 1 || (areBack && awaited.size() >= factor));
+      int present = mayWait ? presentFactor(context, name) : factor;
+      if (present > factor) {
         kept.put(name, present);
       }
     }
-    return kept.isEmpty() || hasPodsToStop(context) || !awaitedPods(context).isEmpty()
+    return kept.isEmpty() || hasPodsToStop(context) || !awaited.isEmpty()
         ? kept
         : Collections.emptySortedMap();
   }

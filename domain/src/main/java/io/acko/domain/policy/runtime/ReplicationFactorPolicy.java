@@ -72,7 +72,7 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
     return changes || !unknown.isEmpty() ? new PolicyResult.InSync() : recover(context, servers);
   }
 
-  /** Names the pods for which a change to factor 1 waits, except during a scale-down. */
+  /** Names the pods for which a change to a lower factor waits, except during a scale-down. */
   public static PolicyResult awaitPods(ReconcileContext context) {
     if (DeferredFactors.of(context.safety()).isEmpty()
         || context.operatorState().journal().scaleDown().isPresent()) {
@@ -83,7 +83,7 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
         ? new PolicyResult.InSync()
         : PolicyResult.waitFor(
             Reason.AWAITING_STABLE_CLUSTER,
-            "The replication factor is lowered to 1 once the cluster is stable again with "
+            "The replication factor is lowered once the cluster is stable again with "
                 + String.join(", ", pods),
             SOON);
   }
