@@ -13,7 +13,6 @@ import io.acko.adapters.simulation.oracle.FittingChangeOracle;
 import io.acko.adapters.simulation.oracle.Sizing;
 import io.acko.adapters.simulation.oracle.Sizing.Setting;
 import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
@@ -192,7 +191,6 @@ final class RoutineWorkload {
   private void make(Change change, UnaryOperator<Sizing> edit, int preference) {
     Sizing before = sizing;
     String formerImage = image();
-    List<Uid> formerPods = podUids();
     capacity.begin(before, edit.apply(before), restarts(change));
     boolean upgrades = change == Change.UPGRADE || change == Change.CANARY;
     version += upgrades ? 1 : 0;
@@ -202,23 +200,19 @@ final class RoutineWorkload {
     wait.ifPresent(capacity::needsPerson);
     List<CapacityAdvice> followed = new ArrayList<>();
     boolean postponed = false;
-    boolean reverted = false;
     while (wait.isPresent() && !hasFailed()) {
       List<CapacityAdvice> alternatives = CapacityAdvice.in(wait.get());
-      if (alternatives.isEmpty() && reverted) {
-        capacity.adviceFailed(wait.get());
-        return;
-      }
       if (alternatives.isEmpty()) {
-        reverted = true;
-        postponed = false;
         version -= upgrades ? 1 : 0;
         spec.image(formerImage);
-        int pods =
-            change == Change.SCALE_UP ? before.pods() : Math.max(before.pods(), sizing.pods());
-        boolean hasRestartedPod = restarts(change) && !podUids().containsAll(formerPods);
-        wait = revertTo(before.with(Setting.PODS, pods), hasRestartedPod);
-        continue;
+        apply(
+                before.with(
+                    Setting.PODS,
+                    change == Change.SCALE_UP
+                        ? before.pods()
+                        : Math.max(before.pods(), sizing.pods())))
+            .ifPresent(capacity::adviceFailed);
+        return;
       }
       CapacityAdvice advice = alternatives.get(preference % alternatives.size());
       if (followed.contains(advice) || followed.size() == MAX_ADVICE) {
@@ -240,23 +234,6 @@ final class RoutineWorkload {
         wait = apply(edit.apply(sizing));
       }
     }
-  }
-
-  /**
-   * Reverts a change, which must normally finish without a wait. If a pod has already restarted
-   * with the change, it must restart again. The revert then needs room like any other restart.
-   */
-  private Optional<String> revertTo(Sizing former, boolean hasRestartedPod) {
-    if (hasRestartedPod) {
-      capacity.begin(sizing, former, /* restarts= */ true);
-    }
-    Optional<String> wait = apply(former);
-    wait.ifPresent(hasRestartedPod ? capacity::needsPerson : capacity::adviceFailed);
-    return wait;
-  }
-
-  private List<Uid> podUids() {
-    return env.user().pods().stream().map(StoredObject::uid).toList();
   }
 
   /** Returns the message with which the change waits for room; empty if it has finished. */

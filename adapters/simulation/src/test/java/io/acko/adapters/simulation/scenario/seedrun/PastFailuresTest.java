@@ -94,7 +94,6 @@ class PastFailuresTest {
     "a machine dies with an old pod and one that has just joined, durability, 3007741",
     "evicted records return to a pod that has gained partitions, routine, 3008250",
     "the factor is lowered to 2 after two pods have lost their records, short, 3008533",
-    "a change is reverted after its first restart, routine, 3009010",
     "a migration setting is edited while a drained pod begins a hold, short, 3007814"
   })
   void hasNoViolations(String situation, String profile, long seed) {
