@@ -100,6 +100,8 @@ jobs:
             options=(-Dtest="$tests,InputFuzzTest" -Dproperty.seed=random -Dfuzz.seconds=1200)
           fi
           mvn -Pnightly test "${options[@]}" 2>&1 | tee explore.log
+          # Maven also succeeds if no test has the given name.
+          grep -q 'Tests run: [1-9]' explore.log
       # Also after a cancellation or the timeout of the job, because a loss must block a release.
       - if: always()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
@@ -155,7 +157,9 @@ jobs:
         continue-on-error: true
         timeout-minutes: 95
         shell: bash
-        run: mvn -pl bootstrap -am -Pe2e test -Dtest=SoakE2E -De2e.soak=PT1H -De2e.timeout-minutes=15 2>&1 | tee soak.log
+        run: |
+          mvn -pl bootstrap -am -Pe2e test -Dtest=SoakE2E -De2e.soak=PT1H -De2e.timeout-minutes=15 2>&1 | tee soak.log
+          grep -q 'Tests run: [1-9]' soak.log
       # Also after a cancellation or the timeout of the job, because a loss must block a release.
       - if: always()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0

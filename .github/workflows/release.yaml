@@ -44,10 +44,16 @@ jobs:
       contents: write # creates the GitHub release
       packages: write # pushes the image and the chart
       id-token: write # signs without a key
+      actions: read # lists the nightly runs
+      issues: read # lists the unexplained losses of data
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+      # A loss of data may have been reported while CI ran.
+      - run: .ci/release check-nightly "$(git rev-parse HEAD)"
+        env:
+          GH_TOKEN: ${{ github.token }}
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
           init-shell: none

@@ -120,6 +120,7 @@ final class SoakRun {
           "writes are missing after a failed step; they may only be on stopped pods");
     } catch (RuntimeException unreadable) {
       failure.addSuppressed(unreadable);
+      noteLoss("the records could not be read after a failed step: " + unreadable);
     }
   }
 
@@ -293,12 +294,16 @@ final class SoakRun {
     String loss =
         "%d %s, such as %s"
             .formatted(findings.size(), what, findings.stream().limit(EXAMPLES).toList());
+    noteLoss(loss);
+    violation(loss);
+  }
+
+  private void noteLoss(String loss) {
     try {
       Files.writeString(DATA_LOSS, position() + ": " + loss + "\n", CREATE, APPEND);
     } catch (IOException unwritable) {
       throw new UncheckedIOException(unwritable);
     }
-    violation(loss);
   }
 
   private void violation(String message) {

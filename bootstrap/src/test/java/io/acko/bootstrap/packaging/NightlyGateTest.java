@@ -29,12 +29,22 @@ class NightlyGateTest {
   void releaseNeedsAPassedRunAndNoFailedOneOrOpenLoss(
       String runs, String losses, int exitCode, String message)
       throws IOException, InterruptedException {
-    String gh = "if [ $1 = run ]; then %s; else %s; fi".formatted(runs, losses);
+    String gh = "case $* in *--commit*) %s;; issue*) %s;; esac".formatted(runs, losses);
 
     Shell.Result result = release("gh", gh, "check-nightly abc");
 
     assertThat(result.code()).as(result.out()).isEqualTo(exitCode);
     assertThat(result.out()).contains(message);
+  }
+
+  @Test
+  void releaseWaitsForARunThatMayStillReportALoss() throws IOException, InterruptedException {
+    String gh = "case $* in *--commit*) echo success;; *in_progress*) echo runs/12;; esac";
+
+    Shell.Result result = release("gh", gh, "check-nightly abc");
+
+    assertThat(result.code()).isEqualTo(1);
+    assertThat(result.out()).contains("is still running", "runs/12");
   }
 
   @Test

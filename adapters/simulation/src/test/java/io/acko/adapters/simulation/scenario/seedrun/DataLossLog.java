@@ -26,7 +26,7 @@ public final class DataLossLog {
       SimulationResult result = Simulation.run(scenario);
       check(result);
       return result;
-    } catch (RuntimeException failure) {
+    } catch (RuntimeException | Error failure) {
       DataLossFile.add(
           file,
           "%s seed %d ended before its checks for data loss: %s%n"
