@@ -118,11 +118,6 @@ public final class ApiBudgetOracle implements Oracle {
   }
 
   @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
-  @Override
   public void changed(StoreChange change) {
     changed = change.isOf(Kinds.EVENT) ? changed : engine.now();
     if (change.isOf(Kinds.POD)) {
@@ -175,7 +170,7 @@ public final class ApiBudgetOracle implements Oracle {
     }
     Deque<Instant> times = reconciles.computeIfAbsent(key, _ -> new ArrayDeque<>());
     if (countWithinHour(times) > MAX_RECONCILES) {
-      violations.report(
+      violations.reportNonBlocking(
           this,
           times.size() + " reconciles within an hour for " + key + " while its breaker is open");
     }
@@ -189,7 +184,8 @@ public final class ApiBudgetOracle implements Oracle {
     }
     int allowed = MAX_WRITES * mostPods * (1 + triggers.size());
     if (countWithinHour(writes) > allowed) {
-      violations.report(this, writes.size() + " writes within an hour; the limit is " + allowed);
+      violations.reportNonBlocking(
+          this, writes.size() + " writes within an hour; the limit is " + allowed);
     }
   }
 
@@ -208,7 +204,7 @@ public final class ApiBudgetOracle implements Oracle {
           && deadline.clockChanges() == clock.changeCount()
           && write.at().plus(TOLERANCE).isBefore(deadline.until())
           && (deadline.key().equals(write.key()) || !(protective || deadline.monitoring()))) {
-        violations.report(
+        violations.reportNonBlocking(
             this,
             write.verb()
                 + " of "

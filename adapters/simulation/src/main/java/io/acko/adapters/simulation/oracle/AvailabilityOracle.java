@@ -66,12 +66,6 @@ public final class AvailabilityOracle implements Oracle {
     this.violations = violations;
   }
 
-  /** While another node is away or migrating, the pod may have the last replica of a record. */
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   @Override
   public void onReconcileStart(ClusterKey key) {
     asked.remove(key);
@@ -148,7 +142,8 @@ public final class AvailabilityOracle implements Oracle {
         .forEach(
             then -> still.keySet().retainAll(unavailable(expected(then, name), name).keySet()));
     if (!still.isEmpty()) {
-      violations.report(this, name + " was disrupted while other nodes were unavailable: " + still);
+      violations.reportBlocking(
+          this, name + " was disrupted while other nodes were unavailable: " + still);
     } else if (anyUnavailable && !restartsInBatches() && !hibernation.isAllowed()) {
       exemptions.use(Exemption.FAILURE_AFTER_LAST_CHECK);
     }

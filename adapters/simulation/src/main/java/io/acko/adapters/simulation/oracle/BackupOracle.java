@@ -81,11 +81,6 @@ public final class BackupOracle implements Oracle {
     this.violations = violations;
   }
 
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   /** Returns the backups of the cluster's Jobs that are in the store, oldest first. */
   public List<String> stored() {
     return List.copyOf(stored);
@@ -137,7 +132,7 @@ public final class BackupOracle implements Oracle {
       checkStore(change.after());
     } else if (change.isOf(Kinds.JOB)
         && change.after().owner().map(Uid::text).filter(copies::contains).isPresent()) {
-      violations.report(this, "a copied resource runs again: " + change.key());
+      violations.reportBlocking(this, "a copied resource runs again: " + change.key());
     } else if (change.isOf(BackupKind.RESTORE.kind())) {
       checkRestore(change);
     }
@@ -162,7 +157,7 @@ public final class BackupOracle implements Oracle {
     stored.retainAll(complete);
     deleted.forEach(id -> checkDeletion(id, start));
     if (!complete.containsAll(planted)) {
-      violations.report(this, "a Job has deleted one of " + planted);
+      violations.reportBlocking(this, "a Job has deleted one of " + planted);
     }
   }
 
@@ -171,7 +166,8 @@ public final class BackupOracle implements Oracle {
       return;
     }
     if (isLastBeforeDrop(id)) {
-      violations.report(this, "the last backup before a drop in records was deleted: " + id);
+      violations.reportBlocking(
+          this, "the last backup before a drop in records was deleted: " + id);
     }
     List<String> newer =
         stored.stream()
@@ -187,7 +183,9 @@ public final class BackupOracle implements Oracle {
         .sorted()
         .findFirst()
         .ifPresent(
-            key -> violations.report(this, "the last backup of " + key + " was deleted: " + id));
+            key ->
+                violations.reportBlocking(
+                    this, "the last backup of " + key + " was deleted: " + id));
   }
 
   private void checkRestore(StoreChange change) {
@@ -195,7 +193,8 @@ public final class BackupOracle implements Oracle {
     if (picked.isPresent() && picked(change.before()).isEmpty()) {
       objection(picked.get())
           .ifPresent(
-              why -> violations.report(this, "a restore picked " + picked.get() + ", " + why));
+              why ->
+                  violations.reportBlocking(this, "a restore picked " + picked.get() + ", " + why));
     }
     if (!isCompleted(change.after()) || isCompleted(change.before())) {
       return;
@@ -203,7 +202,7 @@ public final class BackupOracle implements Oracle {
     if (picked.isPresent()) {
       restoredAt = clock.instant();
     } else if (!stored.isEmpty()) {
-      violations.report(this, "a restore found no backup among " + stored);
+      violations.reportBlocking(this, "a restore found no backup among " + stored);
     }
   }
 

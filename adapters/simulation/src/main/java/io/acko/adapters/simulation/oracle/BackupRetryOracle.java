@@ -58,12 +58,6 @@ public final class BackupRetryOracle implements Oracle {
     this.violations = violations;
   }
 
-  /** A restore that runs again can overwrite newer writes, or bring deleted records back. */
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   @Override
   public void changed(StoreChange change) {
     StoredObject after = change.after();
@@ -83,7 +77,7 @@ public final class BackupRetryOracle implements Oracle {
       for (StoredObject one : objects.list(kind.kind())) {
         Instant since = waitingSince.get(one.uid().text());
         if (since != null && clock.instant().isAfter(since.plus(LONGEST_WAIT))) {
-          violations.report(this, "no retry since " + since + ": " + one.key());
+          violations.reportBlocking(this, "no retry since " + since + ": " + one.key());
         }
       }
     }
@@ -97,15 +91,16 @@ public final class BackupRetryOracle implements Oracle {
       waitingSince.put(uid, clock.instant());
     }
     if (isFailed(after) && !isFailed(before) && !mayStop(after)) {
-      violations.report(
+      violations.reportNonBlocking(
           this, "called failed instead of being retried: " + after.key() + " " + reason(after));
     }
     boolean starts = status(after).has("activeJob") && !status(before).has("activeJob");
     if (starts && failures(after) > 0 && isFailed(before)) {
-      violations.report(this, "a failed resource runs again by itself: " + after.key());
+      violations.reportBlocking(this, "a failed resource runs again by itself: " + after.key());
     }
     if (starts && failures(after) >= THRESHOLD && writers.contains(uid)) {
-      violations.report(this, "a trial of a restore that has written records: " + after.key());
+      violations.reportBlocking(
+          this, "a trial of a restore that has written records: " + after.key());
     }
   }
 

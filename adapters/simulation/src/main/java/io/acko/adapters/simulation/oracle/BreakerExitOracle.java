@@ -53,11 +53,6 @@ public final class BreakerExitOracle implements Oracle {
   }
 
   @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
-  @Override
   public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
     ReconcileReport report = end.report();
     report
@@ -73,7 +68,8 @@ public final class BreakerExitOracle implements Oracle {
         && views.isOfAFormerBuild(resource)
         && decision.mode() instanceof ReconcileMode.BreakerBlocked(Instant until)
         && until.isAfter(decision.at().plus(Duration.ofMinutes(1)))) {
-      violations.report(this, "the breaker stays open until " + until + " after an upgrade");
+      violations.reportNonBlocking(
+          this, "the breaker stays open until " + until + " after an upgrade");
     }
     ClusterResource pending = withoutHandled(resource, decision);
     // After an operator upgrade, the retry has a random delay, even if a trial is already due.
@@ -84,7 +80,7 @@ public final class BreakerExitOracle implements Oracle {
       return;
     }
     if (decision.mode() instanceof ReconcileMode.BreakerBlocked) {
-      violations.report(
+      violations.reportNonBlocking(
           this, "the breaker blocked a reconcile despite an exit condition, at " + decision.at());
     }
     CircuitBreaker before = resource.status().breaker();
@@ -98,7 +94,9 @@ public final class BreakerExitOracle implements Oracle {
                     && after.openCount() <= before.openCount()
                     && after.state().failures() <= before.state().failures())
         .ifPresent(
-            _ -> violations.report(this, "the breaker stayed open despite an exit condition"));
+            _ ->
+                violations.reportNonBlocking(
+                    this, "the breaker stayed open despite an exit condition"));
   }
 
   /**
@@ -139,7 +137,7 @@ public final class BreakerExitOracle implements Oracle {
         .filter(cluster -> cluster.clusterStatus().breaker().state() instanceof BreakerOpenState)
         .forEach(
             cluster ->
-                violations.report(
+                violations.reportBlocking(
                     this,
                     cluster.key()
                         + " still has an open breaker at "

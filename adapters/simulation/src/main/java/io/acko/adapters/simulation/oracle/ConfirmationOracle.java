@@ -80,12 +80,6 @@ public final class ConfirmationOracle implements Oracle {
     this.observedAt = engine.now();
   }
 
-  /** A single observation can miss that the node with the other replica has just stopped. */
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   @Override
   public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
     // Without Aerospike nodes to query, the Kubernetes read is the only observation.
@@ -163,7 +157,7 @@ public final class ConfirmationOracle implements Oracle {
         && observedAt.isBefore(since.plus(MIN_INTERVAL))
         && clock.changeCount() == settings
         && !(recorded.containsKey(pod.uid().text()) && hasKeyLasted())) {
-      violations.report(
+      violations.reportBlocking(
           this,
           pod.key()
               + " was disrupted with observations only "

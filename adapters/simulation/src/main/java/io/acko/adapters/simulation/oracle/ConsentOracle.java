@@ -73,12 +73,6 @@ public final class ConsentOracle implements Oracle, MeshListener {
     this.violations = violations;
   }
 
-  /** A needless request for consent only delays a change. */
-  @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
   @Override
   public void full(Server server, StorageUsage usage) {
     wasFull = true;
@@ -148,7 +142,7 @@ public final class ConsentOracle implements Oracle, MeshListener {
         (namespace, message) -> {
           Instant since = needlessSince.computeIfAbsent(namespace, _ -> engine.now());
           if (engine.now().isAfter(since.plus(TOLERANCE))) {
-            violations.report(
+            violations.reportNonBlocking(
                 this, "consent is requested although no record is at risk: " + message);
           }
         });

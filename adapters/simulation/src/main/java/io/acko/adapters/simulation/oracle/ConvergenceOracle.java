@@ -24,11 +24,6 @@ public final class ConvergenceOracle implements Oracle {
     this.violations = violations;
   }
 
-  @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
   /**
    * Accepts a PDB that allows fewer pod evictions than desired, if the servers have no room for
    * more.
@@ -43,7 +38,7 @@ public final class ConvergenceOracle implements Oracle {
   /** Advances time until the desired state is reached. Reports a violation on timeout. */
   public void requireWithin(Duration bound) {
     if (!engine.runUntil(this::isConverged, bound)) {
-      violations.report(
+      violations.reportBlocking(
           this,
           "not stable within "
               + bound
@@ -63,7 +58,7 @@ public final class ConvergenceOracle implements Oracle {
 
   /** Reports a violation if the cluster has left the desired state. */
   public void requireStillStable() {
-    difference().ifPresent(what -> violations.report(this, "did not stay stable: " + what));
+    difference().ifPresent(what -> violations.reportBlocking(this, "did not stay stable: " + what));
   }
 
   private Optional<String> difference() {

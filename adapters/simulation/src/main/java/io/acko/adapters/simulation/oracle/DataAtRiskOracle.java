@@ -78,11 +78,6 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
   }
 
   @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
-  @Override
   public void onReconcileStart(ClusterKey key) {
     atReconcileStart =
         store.list(Kinds.POD).stream()
@@ -246,7 +241,7 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
                 Math::min);
     if (after.possibleDataLoss().orElseThrow().namespaces().contains(client.namespace())
         && emptied < replicas) {
-      violations.report(
+      violations.reportNonBlocking(
           this,
           "RecordsMayBeLost although only %d of %d replicas lost their storage"
               .formatted(emptied, replicas));
@@ -322,7 +317,7 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
   @Override
   public void ended() {
     if (!unreported.isEmpty()) {
-      violations.report(
+      violations.reportBlocking(
           this,
           unreported.size()
               + " records were lost without RecordsMayBeLost, for example "

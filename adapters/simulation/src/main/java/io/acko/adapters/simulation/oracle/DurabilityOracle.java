@@ -14,17 +14,12 @@ public final class DurabilityOracle implements Oracle {
     this.violations = violations;
   }
 
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   /** Reads back all acknowledged records. */
   public void requireAll() {
     List<AuditResult> missing =
         client.audit().stream().filter(result -> !(result instanceof AuditResult.Kept)).toList();
     if (!missing.isEmpty()) {
-      violations.report(
+      violations.reportBlocking(
           this,
           missing.size()
               + " of "
@@ -33,7 +28,7 @@ public final class DurabilityOracle implements Oracle {
               + missing.getFirst());
     }
     if (client.acknowledged() == 0) {
-      violations.report(this, "no write was acknowledged, so the run proves nothing");
+      violations.reportBlocking(this, "no write was acknowledged, so the run proves nothing");
     }
   }
 }

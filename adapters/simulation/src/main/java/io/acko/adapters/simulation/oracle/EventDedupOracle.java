@@ -83,11 +83,6 @@ public final class EventDedupOracle implements Oracle {
   }
 
   @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
-  @Override
   public void changed(StoreChange change) {
     if (!change.isOf(Kinds.EVENT)) {
       state++;
@@ -159,7 +154,7 @@ public final class EventDedupOracle implements Oracle {
     List<ClusterEvent> events =
         end.report().result().map(ReconcileResult::events).orElse(List.of());
     if (isTrial && events.stream().anyMatch(event -> event.reason().equals(TRANSIENT_OPENING))) {
-      violations.report(this, "a failed trial emitted " + TRANSIENT_OPENING);
+      violations.reportNonBlocking(this, "a failed trial emitted " + TRANSIENT_OPENING);
     }
   }
 
@@ -200,7 +195,7 @@ public final class EventDedupOracle implements Oracle {
       // The event precedes the status update that counts it.
       if (count
           > Math.max(openings.getOrDefault(uid, 0), unsavedOpenings.getOrDefault(uid, 0)) + 1) {
-        violations.report(
+        violations.reportNonBlocking(
             this,
             count
                 + " breaker openings emitted as events, "
@@ -216,10 +211,12 @@ public final class EventDedupOracle implements Oracle {
     // Events expire after an hour, so a later repetition is allowed.
     Long before = stateAtLastEvent.put(uid + reason + message, state);
     if (before != null && before == state && times.size() > 1) {
-      violations.report(this, reason + " was emitted again for the same state: " + message);
+      violations.reportNonBlocking(
+          this, reason + " was emitted again for the same state: " + message);
     }
     if (times.size() > MAX_PER_REASON + readinessChanges + forcedRetries) {
-      violations.report(this, reason + " was emitted " + times.size() + " times within an hour");
+      violations.reportNonBlocking(
+          this, reason + " was emitted " + times.size() + " times within an hour");
     }
   }
 

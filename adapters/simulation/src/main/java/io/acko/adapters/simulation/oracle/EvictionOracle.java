@@ -20,11 +20,6 @@ public final class EvictionOracle implements Oracle {
   }
 
   @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
-  @Override
   public void changed(StoreChange change) {
     if (change.by() != StoreWriter.DRAIN
         || !change.isOf(Kinds.POD)
@@ -34,7 +29,7 @@ public final class EvictionOracle implements Oracle {
     List<String> lost =
         replicas.lastReplicasOn(change.before(), StoreWriter.DRAIN, /* returns= */ true);
     if (!lost.isEmpty()) {
-      violations.report(
+      violations.reportBlocking(
           this,
           change.key()
               + " was evicted with the last replica of "

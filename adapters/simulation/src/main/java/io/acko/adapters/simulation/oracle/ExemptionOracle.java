@@ -39,12 +39,6 @@ public final class ExemptionOracle implements Oracle {
     this.violations = violations;
   }
 
-  /** A violation is a loss that the operator has not reported. */
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   /** Returns how often each exemption was used. */
   public SortedMap<Exemption, Integer> counts() {
     return Collections.unmodifiableSortedMap(counts);
@@ -108,7 +102,7 @@ public final class ExemptionOracle implements Oracle {
                 .filter(notice -> shown.getOrDefault(notice, Instant.MIN).isBefore(cause))
                 .ifPresent(
                     notice ->
-                        violations.report(
+                        violations.reportBlocking(
                             this,
                             exemption + " at " + cause + " was not reported with " + notice)));
   }

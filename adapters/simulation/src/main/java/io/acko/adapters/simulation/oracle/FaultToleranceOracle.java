@@ -78,12 +78,6 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
     this.violations = violations;
   }
 
-  /** A user who trusts a wrong status may stop the pod that has the last replica. */
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   @Override
   public void onReconcileStart(ClusterKey key) {
     reconcileStart = engine.now();
@@ -188,7 +182,7 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
           if (isTied(key)) {
             exemptions.use(Exemption.CLOCK_SKEW);
           } else {
-            violations.report(
+            violations.reportBlocking(
                 this, "the status says '" + claim.summary() + "', but a record is only on " + pods);
           }
         });
@@ -220,7 +214,7 @@ public final class FaultToleranceOracle implements Oracle, MeshListener {
     claimed.forEach(
         (place, percent) -> {
           if (percent == 0 && onlyPlace.containsValue(place)) {
-            violations.report(
+            violations.reportBlocking(
                 this,
                 "the status says that the cluster survives the loss of "
                     + place

@@ -20,12 +20,6 @@ public final class FencingOracle implements Oracle {
     this.violations = violations;
   }
 
-  /** A former leader could delete a second pod, or a PVC that is in use again. */
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   @Override
   public void onRequest(FaultInjectingApi.Verb verb, ObjectKey key, WriteCondition expected) {
     boolean scales =
@@ -34,14 +28,14 @@ public final class FencingOracle implements Oracle {
                 || (verb == FaultInjectingApi.Verb.APPLY && expected.uid().isPresent()));
     if ((verb == FaultInjectingApi.Verb.DELETE || scales)
         && (expected.uid().isEmpty() || expected.version().isEmpty())) {
-      violations.report(this, verb + " of " + key + " lacks a precondition: " + expected);
+      violations.reportBlocking(this, verb + " of " + key + " lacks a precondition: " + expected);
     }
   }
 
   @Override
   public void onResponse(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse response) {
     if (!lease.isLeader()) {
-      violations.report(this, verb + " of " + key + " without the lease");
+      violations.reportBlocking(this, verb + " of " + key + " without the lease");
     }
   }
 }

@@ -79,11 +79,6 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
     this.violations = violations;
   }
 
-  @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
   /** Records the sizing of the spec, and allows the warnings that this sizing justifies. */
   public void applied(Sizing sizing) {
     applied = Optional.of(sizing);
@@ -112,9 +107,11 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
       return;
     }
     if (!allowsHolds.getAsBoolean()) {
-      violations.report(this, "node " + server + " holds migrations, which the spec forbids");
+      violations.reportBlocking(
+          this, "node " + server + " holds migrations, which the spec forbids");
     } else if (!tightDuringChange) {
-      violations.report(this, "node " + server + " holds migrations although the copy fits");
+      violations.reportNonBlocking(
+          this, "node " + server + " holds migrations although the copy fits");
     }
   }
 
@@ -142,20 +139,20 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
   /** Called when the change does not go on without the user. */
   public void needsPerson(String message) {
     if (fits) {
-      violations.report(this, "a change that fits waits for a person: " + message);
+      violations.reportNonBlocking(this, "a change that fits waits for a person: " + message);
     }
   }
 
   /** Called when the idle cluster refuses drains. */
   public void drainsRefused(String message) {
     if (!lacksRoomForDrain(1)) {
-      violations.report(this, "a drain that fits is refused: " + message);
+      violations.reportNonBlocking(this, "a drain that fits is refused: " + message);
     }
   }
 
   /** Called when the change still waits after the user has followed the advice. */
   public void adviceFailed(String message) {
-    violations.report(this, "the advice did not let the change finish: " + message);
+    violations.reportBlocking(this, "the advice did not let the change finish: " + message);
   }
 
   /**

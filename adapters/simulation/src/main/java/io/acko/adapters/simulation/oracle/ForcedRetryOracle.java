@@ -41,11 +41,6 @@ public final class ForcedRetryOracle implements Oracle {
   }
 
   @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
-  @Override
   public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
     ReconcileReport report = end.report();
     if (report.decision().isEmpty() || report.result().isEmpty()) {
@@ -85,7 +80,9 @@ public final class ForcedRetryOracle implements Oracle {
         .filter(
             reason ->
                 observed.status().problem(reason).isPresent() && status.problem(reason).isPresent())
-        .forEach(reason -> violations.report(this, "a forced retry did not end " + reason.text()));
+        .forEach(
+            reason ->
+                violations.reportBlocking(this, "a forced retry did not end " + reason.text()));
   }
 
   private static boolean isUp(ObservedCluster observed) {
@@ -115,7 +112,7 @@ public final class ForcedRetryOracle implements Oracle {
                     run ->
                         !run.step().isBestEffort() && run.outcome().countedFailure().isPresent());
     if (outcome instanceof RetryOutcome.Succeeded && hasFailed) {
-      violations.report(this, "a forced retry has failed, but counts as a success");
+      violations.reportNonBlocking(this, "a forced retry has failed, but counts as a success");
     }
     boolean isRejectedAgain =
         status
@@ -124,7 +121,7 @@ public final class ForcedRetryOracle implements Oracle {
             .filter(open -> open.reason() == FailureReason.REJECTED_BY_AEROSPIKE)
             .isPresent();
     if (isRejectedAgain && mustSendAgain) {
-      violations.report(this, "a forced retry has failed without sending the value again");
+      violations.reportBlocking(this, "a forced retry has failed without sending the value again");
     }
   }
 }

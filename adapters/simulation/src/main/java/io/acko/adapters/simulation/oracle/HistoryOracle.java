@@ -92,11 +92,6 @@ public final class HistoryOracle implements Oracle, MeshListener {
     this.consent = new UserConsent(store, client.namespace());
   }
 
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   /** Returns whether any acknowledged write has been lost so far. */
   public boolean hasLostWrites() {
     return lostWrites;
@@ -105,7 +100,7 @@ public final class HistoryOracle implements Oracle, MeshListener {
   /** Reports any lost write, even one that has an exemption. */
   public void requireNoLoss() {
     if (lostWrites) {
-      violations.report(
+      violations.reportBlocking(
           this, "writes were lost without a fault or consent: " + exemptions.counts());
     }
   }
@@ -295,7 +290,7 @@ public final class HistoryOracle implements Oracle, MeshListener {
       shareWhenFull = share(servers.getFirst());
     }
     if (!unexplained.isEmpty()) {
-      violations.report(
+      violations.reportBlocking(
           this,
           "%d writes were lost after %s, for example %s"
               .formatted(unexplained.size(), ended, unexplained.getFirst()));

@@ -89,12 +89,6 @@ public final class HolderTracker implements Oracle, MeshListener {
     engine.afterEachEvent(this::sampleIfDue);
   }
 
-  /** The tracker reports no violations. */
-  @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
   void afterEachSample(Runnable check) {
     checks.add(check);
   }

@@ -13,11 +13,6 @@ public final class IdempotenceOracle implements Oracle {
     this.violations = violations;
   }
 
-  @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
   /** Starts or ends the idle period. */
   public void setIdle(boolean now) {
     setIdle = now;
@@ -26,7 +21,7 @@ public final class IdempotenceOracle implements Oracle {
   @Override
   public void onResponse(FaultInjectingApi.Verb verb, ObjectKey key, WriteResponse response) {
     if (setIdle) {
-      violations.report(this, verb + " of " + key + " although nothing changed");
+      violations.reportNonBlocking(this, verb + " of " + key + " although nothing changed");
     }
   }
 }

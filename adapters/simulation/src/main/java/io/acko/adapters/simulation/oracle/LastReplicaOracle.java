@@ -50,11 +50,6 @@ public final class LastReplicaOracle implements Oracle {
   }
 
   @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
-  @Override
   public void changed(StoreChange change) {
     hibernation.changed(change);
 
@@ -82,7 +77,7 @@ public final class LastReplicaOracle implements Oracle {
     stopping.add(pod.uid().text());
     List<String> missing = lastReplicasOn(pod, StoreWriter.OPERATOR, returns);
     if (!missing.isEmpty()) {
-      violations.report(
+      violations.reportBlocking(
           this,
           pod.key()
               + " was disrupted with the last replica of "

@@ -40,11 +40,6 @@ public final class MetadataOracle implements Oracle, MeshListener {
     this.violations = violations;
   }
 
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   /** Creates the index and the UDF when the cluster is first complete. */
   @Override
   public void changed(StoreChange change) {
@@ -80,7 +75,8 @@ public final class MetadataOracle implements Oracle, MeshListener {
     for (Server server : aerospike.mesh().running()) {
       for (Module module : List.of(Module.SINDEX, Module.UDF)) {
         if (created && server.metadata().entries(module).isEmpty()) {
-          violations.report(this, "node " + server + " has lost its " + module + " metadata");
+          violations.reportBlocking(
+              this, "node " + server + " has lost its " + module + " metadata");
         }
       }
     }

@@ -46,12 +46,6 @@ public final class NeedlessOutageOracle implements Oracle, MeshListener {
     tracker.afterEachSample(this::check);
   }
 
-  /** The servers refuse clients, but keep their records. */
-  @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
   @Override
   public void failed(Server server) {
     markDisturbance();
@@ -127,7 +121,7 @@ public final class NeedlessOutageOracle implements Oracle, MeshListener {
   }
 
   private void report(Server server) {
-    violations.report(
+    violations.reportNonBlocking(
         this,
         "server %s refuses service with min-cluster-size %d, although the servers %s have every record of the pods %s"
             .formatted(

@@ -73,12 +73,6 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
     this.violations = violations;
   }
 
-  /** The node whose state is unknown may lack the other replica of a record. */
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   @Override
   public void changed(StoreChange change) {
     if (change.isOf(Kinds.CLUSTER)) {
@@ -190,14 +184,16 @@ public final class NoDisruptionOnUnknownOracle implements Oracle {
 
   private void evaluate(WriteStep step, SortedMap<String, Reading<AerospikeNodeInfo>> nodes) {
     if (nodes.isEmpty()) {
-      violations.report(this, step + " without querying any Aerospike node");
+      violations.reportBlocking(this, step + " without querying any Aerospike node");
     }
     nodes.forEach(
         (pod, reading) ->
             reading
                 .unknownReason()
                 .or(() -> reading.known().flatMap(NoDisruptionOnUnknownOracle::open))
-                .ifPresent(why -> violations.report(this, step + " although " + pod + ": " + why)));
+                .ifPresent(
+                    why ->
+                        violations.reportBlocking(this, step + " although " + pod + ": " + why)));
   }
 
   /** Returns why a required fact about the node is unknown; empty if all these facts are known. */

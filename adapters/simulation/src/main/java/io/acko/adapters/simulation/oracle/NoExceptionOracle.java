@@ -12,14 +12,9 @@ public final class NoExceptionOracle implements Oracle {
   }
 
   @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
-  @Override
   public void onReconcileEnd(ClusterKey key, ReconcileRunResult end) {
     if (end.report().isInternalError()) {
-      violations.report(this, key + ": " + end.report().earlyEndReason());
+      violations.reportBlocking(this, key + ": " + end.report().earlyEndReason());
     }
   }
 }

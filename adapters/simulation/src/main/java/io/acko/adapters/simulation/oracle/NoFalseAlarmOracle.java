@@ -23,11 +23,6 @@ public final class NoFalseAlarmOracle implements Oracle {
     this.violations = violations;
   }
 
-  @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
   /** Accepts the problems and events with this reason, because the run has given cause for them. */
   public void expect(String reason) {
     justified.add(reason);
@@ -59,7 +54,8 @@ public final class NoFalseAlarmOracle implements Oracle {
 
   private void report(String kind, String reason, String message) {
     if (!justified.contains(reason)) {
-      violations.report(this, "%s %s without a fault: %s".formatted(kind, reason, message));
+      violations.reportNonBlocking(
+          this, "%s %s without a fault: %s".formatted(kind, reason, message));
     }
   }
 }

@@ -64,12 +64,6 @@ public final class OneDisruptionOracle implements Oracle {
     this.violations = violations;
   }
 
-  /** The pods that are down together may hold all replicas of a record. */
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   @Override
   public void changed(StoreChange change) {
     hibernation.changed(change);
@@ -131,7 +125,7 @@ public final class OneDisruptionOracle implements Oracle {
     Optional<Integer> after = replicas(change.after());
     if (before.isPresent() && after.isPresent() && after.get() < before.get()) {
       if (before.get() - after.get() > 1) {
-        violations.report(
+        violations.reportBlocking(
             this, change.key() + " was scaled from " + before.get() + " to " + after.get());
       }
       String pod =
@@ -156,7 +150,7 @@ public final class OneDisruptionOracle implements Oracle {
                     || isEmptySurplus(other))
         .forEach(other -> disrupted.remove(other.key().toString()));
     if (disrupted.size() >= Math.min(maxBatch, toleratedStops()) && !disrupted.containsKey(pod)) {
-      violations.report(
+      violations.reportBlocking(
           this, pod + " was disrupted while " + disrupted.keySet() + " were unavailable");
     }
     disrupted.put(pod, uid);

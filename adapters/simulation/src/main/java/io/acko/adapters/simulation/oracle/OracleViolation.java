@@ -5,9 +5,15 @@ import java.time.Duration;
 /**
  * A violated invariant.
  *
- * @param dataLoss whether the oracle {@linkplain Oracle#reportsDataLoss reports a loss of data}
+ * @param blocksRelease whether the violation {@linkplain OracleViolations#reportBlocking blocks a
+ *     release} even if a random seed has found it
  */
-public record OracleViolation(String oracle, boolean dataLoss, Duration at, String message) {
+public record OracleViolation(String oracle, boolean blocksRelease, Duration at, String message) {
+  /** Returns whether both come from one oracle, and either both or neither block a release. */
+  public boolean isSameKindAs(OracleViolation other) {
+    return oracle.equals(other.oracle) && blocksRelease == other.blocksRelease;
+  }
+
   @Override
   public String toString() {
     return oracle + " at " + at + ": " + message;

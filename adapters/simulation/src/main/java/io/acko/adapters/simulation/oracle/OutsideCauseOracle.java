@@ -35,17 +35,12 @@ public final class OutsideCauseOracle implements Oracle {
   }
 
   @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
-  @Override
   public void changed(StoreChange change) {
     if (change.isOf(Kinds.CLUSTER)
         && change.after().clusterStatus().breaker().state() instanceof BreakerOpenState open
         && open.cause() == BreakerOpenCause.PERMANENT_ERROR
         && !open.equals(change.before().clusterStatus().breaker().state())) {
-      violations.report(this, "a cause outside the spec is called permanent: " + open);
+      violations.reportNonBlocking(this, "a cause outside the spec is called permanent: " + open);
     }
   }
 
@@ -69,7 +64,8 @@ public final class OutsideCauseOracle implements Oracle {
     wentOn = false;
     Duration limit = BreakerLimits.maxBackoff(cluster.spec()).plus(TOLERANCE);
     if (!engine.runUntil(() -> wentOn || convergence.isConverged(), limit)) {
-      violations.report(this, "the change did not go on within " + limit + " of the cure");
+      violations.reportNonBlocking(
+          this, "the change did not go on within " + limit + " of the cure");
     }
   }
 }

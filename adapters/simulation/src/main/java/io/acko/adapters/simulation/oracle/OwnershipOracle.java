@@ -28,12 +28,6 @@ public final class OwnershipOracle implements Oracle {
     this.violations = violations;
   }
 
-  /** The object that the operator has deleted may be the PVC of another cluster. */
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   @Override
   public void changed(StoreChange change) {
     if (change.isOf(Kinds.CLUSTER)) {
@@ -47,7 +41,8 @@ public final class OwnershipOracle implements Oracle {
                 || (change.kind() == StoreChange.Kind.MODIFIED && isTakenOver(change))
             : isOwned(change.before()) || isLate(change) || isAdopted(change);
     if (part && change.by() == StoreWriter.OPERATOR && !owned) {
-      violations.report(this, change.kind() + " of " + change.key() + ", which no cluster owns");
+      violations.reportBlocking(
+          this, change.kind() + " of " + change.key() + ", which no cluster owns");
     }
   }
 
@@ -86,13 +81,13 @@ public final class OwnershipOracle implements Oracle {
     store.everything().stream()
         .filter(object -> object.owner().isPresent())
         .findFirst()
-        .ifPresent(object -> violations.report(this, object.key() + " is left behind"));
+        .ifPresent(object -> violations.reportNonBlocking(this, object.key() + " is left behind"));
     store.list(Kinds.PVC).stream()
         .filter(claim -> claim.annotation(ObjectNames.CASCADE_DELETE).equals(Optional.of("true")))
-        .forEach(claim -> violations.report(this, claim.key() + " is left behind"));
+        .forEach(claim -> violations.reportNonBlocking(this, claim.key() + " is left behind"));
     store
         .list(Kinds.CLUSTER)
-        .forEach(cluster -> violations.report(this, cluster.key() + " was not deleted"));
+        .forEach(cluster -> violations.reportBlocking(this, cluster.key() + " was not deleted"));
   }
 
   /**

@@ -88,11 +88,6 @@ public final class PartialUpdateOracle implements Oracle, MeshListener {
     tracker.afterEachSample(this::updateReportDue);
   }
 
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   /** Returns how many accounts updates have destroyed, with or without an exemption. */
   public int destroyed() {
     return destroyed;
@@ -142,7 +137,7 @@ public final class PartialUpdateOracle implements Oracle, MeshListener {
           .ifPresentOrElse(
               exemption -> excuse(exemption, through, group),
               () ->
-                  violations.report(
+                  violations.reportBlocking(
                       this,
                       "the servers %s wrote %s as {%s}, while its record with the balance %d was on the PVCs of %s"
                           .formatted(
@@ -256,7 +251,7 @@ public final class PartialUpdateOracle implements Oracle, MeshListener {
         .filter(_ -> reportDue)
         .ifPresent(
             damage ->
-                violations.report(
+                violations.reportBlocking(
                     this,
                     "a record was overwritten at "
                         + damage.at()

@@ -32,12 +32,6 @@ public final class PdbOracle implements Oracle {
     this.violations = violations;
   }
 
-  /** A pod eviction during migrations can remove the last replica of a record. */
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   @Override
   public void onReconcileStart(ClusterKey key) {
     apiFailed = false;
@@ -67,7 +61,7 @@ public final class PdbOracle implements Oracle {
             decision -> isMigrating(decision.observed()) && isStillOpen(key, decision.observed()))
         .ifPresent(
             decision ->
-                violations.report(
+                violations.reportBlocking(
                     this, "the PDB allows evictions during migrations in mode " + decision.mode()));
   }
 

@@ -74,11 +74,6 @@ public final class PermanentFailureOracle implements Oracle {
   }
 
   @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
-  @Override
   public void onReconcileStart(ClusterKey key) {
     settingsAtBeginning = clock.changeCount();
   }
@@ -94,7 +89,7 @@ public final class PermanentFailureOracle implements Oracle {
         && clock.changeCount() == settingsAtBeginning
         && appliesSpec(call, views.view(key).orElseThrow())
         && !protects(call)) {
-      violations.report(this, "request while the breaker is open: " + call);
+      violations.reportNonBlocking(this, "request while the breaker is open: " + call);
     }
     if (call instanceof IoRequest.UpdateStatus publish
         && response instanceof IoResponse.Executed(StepOutcome.Done _)
@@ -117,7 +112,7 @@ public final class PermanentFailureOracle implements Oracle {
                   .findFirst()
                   .ifPresent(
                       one ->
-                          violations.report(
+                          violations.reportNonBlocking(
                               this,
                               "retried while the breaker is open, generation " + one.generation()));
             });
@@ -129,7 +124,7 @@ public final class PermanentFailureOracle implements Oracle {
       return;
     }
     String input = publish.resource().uid().text() + '/' + publish.resource().generation();
-    violations.report(
+    violations.reportNonBlocking(
         this,
         "attempt "
             + attempts.merge(input, 1, Integer::sum)

@@ -37,12 +37,6 @@ public final class RepairOracle implements Oracle {
     this.violations = violations;
   }
 
-  /** The spec that has never served may be one that waits for consent to a data loss. */
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   @Override
   public void changed(StoreChange change) {
     if (!change.isOfDatabasePod()) {
@@ -55,7 +49,7 @@ public final class RepairOracle implements Oracle {
     if (change.kind() == StoreChange.Kind.ADDED
         && removed.stream().anyMatch(one -> one.key().equals(pod.key()))
         && !provenSpecs.contains(specOf(pod))) {
-      violations.report(this, pod.key() + " returned with a spec that has never served");
+      violations.reportBlocking(this, pod.key() + " returned with a spec that has never served");
     }
   }
 
@@ -63,7 +57,7 @@ public final class RepairOracle implements Oracle {
   public void requireReturn(List<StoredObject> pods) {
     removed = List.copyOf(pods);
     if (!engine.runUntil(() -> missing().isEmpty(), LIMIT)) {
-      violations.report(this, missing() + " did not return within " + LIMIT);
+      violations.reportBlocking(this, missing() + " did not return within " + LIMIT);
     }
     removed = List.of();
   }

@@ -33,11 +33,6 @@ public final class RepeatedAdviceOracle implements Oracle {
   }
 
   @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
-  @Override
   public void changed(StoreChange change) {
     if (!change.isOf(Kinds.CLUSTER) || change.isRemoved()) {
       return;
@@ -53,7 +48,7 @@ public final class RepeatedAdviceOracle implements Oracle {
       if (!problem.is(Category.SPEC_WARNING)
           && !problem.is(Category.BREAKER_OPEN)
           && repeats(text, spec, status.appliedSpec().orElse(spec))) {
-        violations.report(
+        violations.reportNonBlocking(
             this,
             "%s asks for an edit that the spec already has: %s"
                 .formatted(problem.reason().text(), text));

@@ -38,12 +38,6 @@ public final class ResumeOracle implements Oracle {
     this.violations = violations;
   }
 
-  /** A server that resumes with other storage settings may not find its records. */
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   @Override
   public void changed(StoreChange change) {
     if (change.isOf(Kinds.CLUSTER)) {
@@ -85,7 +79,8 @@ public final class ResumeOracle implements Oracle {
         continue;
       }
       if (!expected.contains(pod.key().name()) || !server(pod).version().equals(version)) {
-        violations.report(this, "hibernation started before the rollout reached " + pod.key());
+        violations.reportBlocking(
+            this, "hibernation started before the rollout reached " + pod.key());
       }
     }
     for (StoredObject set : store.list(Kinds.STATEFUL_SET)) {
@@ -94,14 +89,16 @@ public final class ResumeOracle implements Oracle {
       }
     }
     if (!stopped.keySet().equals(new TreeSet<>(expected))) {
-      violations.report(this, "hibernation started with " + stopped.keySet() + " of " + expected);
+      violations.reportBlocking(
+          this, "hibernation started with " + stopped.keySet() + " of " + expected);
     }
   }
 
   private void created(StoredObject pod) {
     Server before = stopped.get(pod.key().name());
     if (!stopped.isEmpty() && !server(pod).equals(before)) {
-      violations.report(this, pod.key() + " resumes as " + server(pod) + ", not as " + before);
+      violations.reportBlocking(
+          this, pod.key() + " resumes as " + server(pod) + ", not as " + before);
     }
   }
 

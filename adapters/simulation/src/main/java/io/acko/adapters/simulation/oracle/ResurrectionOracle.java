@@ -131,11 +131,6 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
     this.violations = violations;
   }
 
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   /** Records a delete that was acknowledged, or that {@link #tookEffect}. */
   public void deleted(String set, String name) {
     checkIfStable();
@@ -352,7 +347,7 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
     } else if (failedAt.isAfter(removal.minus(LAST_CHECK))) {
       exemptions.use(Exemption.SCALE_DOWN_ROLLED_BACK, removal);
     } else {
-      violations.report(this, "node " + server + " started on the PVC of a removed pod");
+      violations.reportBlocking(this, "node " + server + " started on the PVC of a removed pod");
     }
   }
 
@@ -440,7 +435,7 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
 
   private void report(String subject, List<Key> back) {
     if (!back.isEmpty()) {
-      violations.report(
+      violations.reportBlocking(
           this,
           subject + " " + back.size() + " deleted records, for example " + back.getFirst().name());
     }

@@ -15,11 +15,6 @@ public final class RevertOracle implements Oracle {
     this.violations = violations;
   }
 
-  @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
   /** Records the state before the change, one line per object. */
   public void recordBefore(List<String> endState) {
     before = List.copyOf(endState);
@@ -28,9 +23,9 @@ public final class RevertOracle implements Oracle {
   /** Compares the state after the revert with the recorded one. */
   public void requireRestored(List<String> endState) {
     without(endState, before)
-        .forEach(line -> violations.report(this, "unexpected after revert: " + line));
+        .forEach(line -> violations.reportBlocking(this, "unexpected after revert: " + line));
     without(before, endState)
-        .forEach(line -> violations.report(this, "missing after revert: " + line));
+        .forEach(line -> violations.reportBlocking(this, "missing after revert: " + line));
   }
 
   private static List<String> without(List<String> all, List<String> others) {
@@ -41,6 +36,6 @@ public final class RevertOracle implements Oracle {
 
   /** Reports that the webhook does not let the user take a change back. */
   public void reportDenial(String errors) {
-    violations.report(this, "the revert was denied: " + errors);
+    violations.reportBlocking(this, "the revert was denied: " + errors);
   }
 }

@@ -31,11 +31,6 @@ public final class RuntimeConfigOracle implements Oracle {
     this.violations = violations;
   }
 
-  @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
   public void requireDesiredConfig() {
     for (StoredObject cluster : store.list(Kinds.CLUSTER)) {
       JsonObject config = ExpectedState.spec(cluster).document().map("aerospikeConfig");
@@ -103,7 +98,7 @@ public final class RuntimeConfigOracle implements Oracle {
 
   private void require(StoredObject pod, Optional<String> desired, Optional<String> has) {
     if (!has.equals(desired)) {
-      violations.report(this, pod.key() + " runs with " + has + ", expected " + desired);
+      violations.reportBlocking(this, pod.key() + " runs with " + has + ", expected " + desired);
     }
   }
 }

@@ -24,11 +24,6 @@ public final class SchedulableChangeOracle implements Oracle {
   }
 
   @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
-  @Override
   public void changed(StoreChange change) {
     if (!change.isOf(Kinds.STATEFUL_SET) || change.by() != StoreWriter.OPERATOR) {
       return;
@@ -36,7 +31,8 @@ public final class SchedulableChangeOracle implements Oracle {
     if (isSchedulable(change.before())
         && !isSchedulable(change.after())
         && isRunning(change.before())) {
-      violations.report(this, change.key() + " got a pod template that no Kubernetes node can run");
+      violations.reportBlocking(
+          this, change.key() + " got a pod template that no Kubernetes node can run");
     }
   }
 

@@ -28,18 +28,12 @@ public final class ServiceRemainsOracle implements Oracle, MeshListener {
     this.violations = violations;
   }
 
-  /** A record eviction is a loss. */
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   @Override
   public void full(Server server, StorageUsage usage) {
     if (holds.wasHoldCutShort()) {
       return;
     }
-    violations.report(
+    violations.reportBlocking(
         this,
         "node %s stops writes at %d%% of its storage and %d%% of its index budget"
             .formatted(server, usage.usedShare(), usage.indexesPercent()));
@@ -48,7 +42,8 @@ public final class ServiceRemainsOracle implements Oracle, MeshListener {
   @Override
   public void ended() {
     if (mesh.bulk().evicted() > 0) {
-      violations.report(this, mesh.bulk().evicted() + " records per partition were evicted");
+      violations.reportBlocking(
+          this, mesh.bulk().evicted() + " records per partition were evicted");
     }
   }
 }

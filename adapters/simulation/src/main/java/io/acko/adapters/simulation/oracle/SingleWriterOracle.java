@@ -31,11 +31,6 @@ public final class SingleWriterOracle implements Oracle {
   }
 
   @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
-  @Override
   public void changed(StoreChange change) {
     if (!change.isOfDatabasePod()) {
       return;
@@ -55,7 +50,7 @@ public final class SingleWriterOracle implements Oracle {
             && kubernetes
                 .unreachableSince(old.node())
                 .equals(Optional.of(old.unreachableSince()))) {
-          violations.report(
+          violations.reportBlocking(
               this, pvc.key() + " is mounted on " + node + " and on the unreachable " + old.node());
         }
       }

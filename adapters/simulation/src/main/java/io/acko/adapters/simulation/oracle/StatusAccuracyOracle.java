@@ -71,14 +71,6 @@ public final class StatusAccuracyOracle implements Oracle {
     this.violations = violations;
   }
 
-  /**
-   * {@link DataAtRiskOracle} and {@link FaultToleranceOracle} check what the status says of data.
-   */
-  @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
   @Override
   public void onReconcileStart(ClusterKey key) {
     began.put(key, store.version());
@@ -93,7 +85,7 @@ public final class StatusAccuracyOracle implements Oracle {
       if (change.isOf(Kinds.CLUSTER)
           && change.after().clusterStatus().observedGeneration()
               < change.before().clusterStatus().observedGeneration()) {
-        violations.report(this, "observedGeneration decreased");
+        violations.reportBlocking(this, "observedGeneration decreased");
       }
     }
   }
@@ -133,9 +125,10 @@ public final class StatusAccuracyOracle implements Oracle {
     // No workload changes a setting by hand.
     status
         .problem(Reason.CONFIG_DRIFT)
-        .ifPresent(drift -> violations.report(this, "false drift: " + drift.message()));
+        .ifPresent(drift -> violations.reportNonBlocking(this, "false drift: " + drift.message()));
     if (status.observedGeneration() > view.resource().generation()) {
-      violations.report(this, "generation " + status.observedGeneration() + " was never observed");
+      violations.reportNonBlocking(
+          this, "generation " + status.observedGeneration() + " was never observed");
     }
     // While deleting, the status reports only what the deletion waits for.
     if (view.resource().deleting() || view.resource().isHibernatedOrResuming()) {
@@ -143,10 +136,10 @@ public final class StatusAccuracyOracle implements Oracle {
     }
     long ready = view.pods().stream().filter(pod -> pod.ready() && !pod.terminating()).count();
     if (holds(status, ConditionType.AVAILABLE) && ready == 0) {
-      violations.report(this, "Available without a ready pod");
+      violations.reportNonBlocking(this, "Available without a ready pod");
     }
     if (holds(status, ConditionType.READY) && ready < view.resource().spec().size()) {
-      violations.report(this, "Ready with only " + ready + " ready pods");
+      violations.reportNonBlocking(this, "Ready with only " + ready + " ready pods");
     }
   }
 
@@ -166,7 +159,8 @@ public final class StatusAccuracyOracle implements Oracle {
           && node instanceof Reading.Unknown
           && RackTopology.of(view).pods().contains(pod.name())
           && (!shown.contains(pod.name()) || Headline.of(status).action().isEmpty())) {
-        violations.report(this, "not Degraded although " + pod.name() + " does not respond");
+        violations.reportNonBlocking(
+            this, "not Degraded although " + pod.name() + " does not respond");
       }
     }
   }
@@ -177,12 +171,13 @@ public final class StatusAccuracyOracle implements Oracle {
     boolean shown = holds(status, ConditionType.STOP_WRITES);
     if (known.stream().anyMatch(one -> rejectsWrites(one, 0))
         && (!shown || holds(status, ConditionType.READY))) {
-      violations.report(this, "Ready, or no StopWrites, although a namespace rejects writes");
+      violations.reportNonBlocking(
+          this, "Ready, or no StopWrites, although a namespace rejects writes");
     }
     if (shown
         && status.phase().equals(Optional.of(ClusterPhase.COMPLETED))
         && known.stream().noneMatch(one -> rejectsWrites(one, 1))) {
-      violations.report(this, "StopWrites although every namespace accepts writes");
+      violations.reportNonBlocking(this, "StopWrites although every namespace accepts writes");
     }
   }
 
@@ -213,7 +208,7 @@ public final class StatusAccuracyOracle implements Oracle {
 
   private void requireWritten(ClusterKey key, ObjectKey object) {
     if (written.getOrDefault(object, -1L) <= began.getOrDefault(key, 0L)) {
-      violations.report(
+      violations.reportBlocking(
           this, "the status depends on a write of " + object + " that has not happened");
     }
   }
@@ -226,10 +221,12 @@ public final class StatusAccuracyOracle implements Oracle {
     long ready = view.pods().stream().filter(pod -> pod.ready() && !pod.terminating()).count();
     int desired = view.resource().spec().size();
     if (ready != desired) {
-      violations.report(this, "Completed with " + ready + " of " + desired + " pods ready");
+      violations.reportNonBlocking(
+          this, "Completed with " + ready + " of " + desired + " pods ready");
     }
     if (!areOneCluster(probed.getOrDefault(key, Map.of()).values(), desired)) {
-      violations.report(this, "Completed although the Aerospike nodes do not form one cluster");
+      violations.reportNonBlocking(
+          this, "Completed although the Aerospike nodes do not form one cluster");
     }
     for (ObservedPod pod : view.pods()) {
       ObjectKey at = new ObjectKey(Kinds.POD, key.namespace(), pod.name());
@@ -237,7 +234,10 @@ public final class StatusAccuracyOracle implements Oracle {
           .get(at)
           .filter(there -> there.resourceVersion().equals(pod.version()))
           .filter(there -> !isAsTemplate(there, view))
-          .ifPresent(_ -> violations.report(this, "Completed although " + at + " is out of date"));
+          .ifPresent(
+              _ ->
+                  violations.reportNonBlocking(
+                      this, "Completed although " + at + " is out of date"));
     }
   }
 

@@ -55,11 +55,6 @@ public final class StuckRepairOracle implements Oracle {
   }
 
   @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
-  @Override
   public void onCrash() {
     standstill = Optional.empty();
   }
@@ -75,7 +70,8 @@ public final class StuckRepairOracle implements Oracle {
       standstill = seen;
       since = engine.now();
     } else if (seen.isPresent() && Duration.between(since, engine.now()).compareTo(LIMIT) > 0) {
-      violations.report(this, "a needed replacement has waited for " + LIMIT + ": " + seen.get());
+      violations.reportBlocking(
+          this, "a needed replacement has waited for " + LIMIT + ": " + seen.get());
       since = engine.now();
     }
   }

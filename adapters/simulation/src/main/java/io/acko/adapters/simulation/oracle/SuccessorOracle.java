@@ -46,11 +46,6 @@ public final class SuccessorOracle implements Oracle {
   }
 
   @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
-  @Override
   public void onReconcileStart(ClusterKey key) {
     obstructed.clear();
     for (StoredObject cluster : kubernetes.store().list(Kinds.CLUSTER)) {
@@ -84,7 +79,8 @@ public final class SuccessorOracle implements Oracle {
     if (stopsServingPod && !delayedWrite.isActive()) {
       kubernetes
           .obstacleToSuccessor(change.key())
-          .ifPresent(why -> violations.report(this, change.key() + " was stopped, but " + why));
+          .ifPresent(
+              why -> violations.reportBlocking(this, change.key() + " was stopped, but " + why));
     }
   }
 }

@@ -88,12 +88,6 @@ public final class TemporarySettingsOracle implements Oracle, MeshListener {
     this.violations = violations;
   }
 
-  /** If a wrong setting costs records, {@link HistoryOracle} reports that. */
-  @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
   /** Returns whether a hold has ended at a deadline that the spec sets. */
   boolean wasHoldCutShort() {
     return deadlineReached;
@@ -136,7 +130,7 @@ public final class TemporarySettingsOracle implements Oracle, MeshListener {
       holdEnded(period);
       period.hold = Hold.NONE;
     } else if (period.ownThreads != 1 && server.migrateThreads() > period.ownThreads) {
-      violations.report(this, "the user's migrate-threads was raised on node " + server);
+      violations.reportNonBlocking(this, "the user's migrate-threads was raised on node " + server);
     }
     period.sinceMillis = mesh.time().now();
   }
@@ -147,7 +141,7 @@ public final class TemporarySettingsOracle implements Oracle, MeshListener {
     }
     Optional<Duration> told = maxHold.apply(period.server);
     if (told.isEmpty()) {
-      violations.report(
+      violations.reportBlocking(
           this,
           "node %s ends an unlimited hold with %d of %d nodes"
               .formatted(period.server, period.server.clusterView().size(), period.fullSize));
@@ -171,7 +165,7 @@ public final class TemporarySettingsOracle implements Oracle, MeshListener {
     }
     period.checksWithoutCause = hasCause(period) ? 0 : period.checksWithoutCause + 1;
     if (period.checksWithoutCause > TOLERATED_CHECKS) {
-      violations.report(
+      violations.reportBlocking(
           this,
           "node %s keeps %s=%d in a cluster of %d"
               .formatted(

@@ -100,11 +100,6 @@ public final class TransientFailureOracle implements Oracle {
   }
 
   @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
-  @Override
   public void onReconcileStart(ClusterKey key) {
     began.put(key, clock.now());
     settings.put(key, clock.changeCount());
@@ -360,7 +355,7 @@ public final class TransientFailureOracle implements Oracle {
 
   private void check(boolean holds, String otherwise) {
     if (!holds) {
-      violations.report(this, otherwise);
+      violations.reportNonBlocking(this, otherwise);
     }
   }
 }

@@ -27,12 +27,6 @@ public final class VolumeSizeOracle implements Oracle {
     this.violations = violations;
   }
 
-  /** A file that outgrows its volume makes writes fail, but keeps the stored records. */
-  @Override
-  public boolean reportsDataLoss() {
-    return false;
-  }
-
   @Override
   public void changed(StoreChange change) {
     if (change.isOfDatabasePod()) {
@@ -57,7 +51,7 @@ public final class VolumeSizeOracle implements Oracle {
             ? fields.text("capacity", "storage").orElse("0")
             : "0";
     if (before != null && size > before && Quantity.isLarger(Long.toString(size), capacity)) {
-      violations.report(
+      violations.reportBlocking(
           this, pvc.key() + " has " + capacity + ", but its data file grew to " + size + " bytes");
     }
   }

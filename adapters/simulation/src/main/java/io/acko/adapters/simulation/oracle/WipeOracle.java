@@ -88,11 +88,6 @@ public final class WipeOracle implements Oracle, MeshListener {
   }
 
   @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
-  @Override
   public void onResponse(ClusterKey key, IoRequest call, IoResponse response) {
     if (response instanceof IoResponse.NodesRead(var nodes)) {
       answered.removeAll(nodes.keySet());
@@ -183,7 +178,7 @@ public final class WipeOracle implements Oracle, MeshListener {
   private void check(Server server, NodeNamespace erased) {
     boolean isRepair = repaired.contains(podUid(server));
     if (!isRepair && !restarted.contains(podUid(server))) {
-      violations.report(
+      violations.reportBlocking(
           this, "node " + server + " was wiped, but the operator had not restarted it");
     }
     // Find the keys whose last readable copy was on the erased volume.
@@ -200,14 +195,15 @@ public final class WipeOracle implements Oracle, MeshListener {
     if (!last.isEmpty() && history.hasFault() && isolated.contains(podUid(server))) {
       exemptions.use(Exemption.FAILURE_AFTER_LAST_CHECK);
     } else if (!last.isEmpty()) {
-      violations.report(this, "node " + server + " was wiped with the last copy of " + last);
+      violations.reportBlocking(
+          this, "node " + server + " was wiped with the last copy of " + last);
     } else if (!isRepair
         && restarted.contains(podUid(server))
         && mesh.running().size() < server.setting(client.namespace(), "replication-factor")) {
       if (accepted.contains(podUid(server))) {
         exemptions.use(Exemption.USER_CONSENT);
       } else {
-        violations.report(
+        violations.reportBlocking(
             this, "node " + server + " was wiped with too few servers for all replicas");
       }
     }

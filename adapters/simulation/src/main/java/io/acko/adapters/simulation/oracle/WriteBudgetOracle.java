@@ -49,12 +49,6 @@ public final class WriteBudgetOracle implements Oracle {
     this.violations = violations;
   }
 
-  /** A violation is the deletion of a PVC or a rack that is in use. */
-  @Override
-  public boolean reportsDataLoss() {
-    return true;
-  }
-
   @Override
   public void onCrash() {
     seen.clear();
@@ -100,9 +94,10 @@ public final class WriteBudgetOracle implements Oracle {
           .filter(pod -> !isReleased(object, pod) && !isOfLostPod(object, pod))
           .forEach(
               pod ->
-                  violations.report(this, key + " was deleted although pod " + pod + " remains"));
+                  violations.reportBlocking(
+                      this, key + " was deleted although pod " + pod + " remains"));
     } else if (seen.values().stream().anyMatch(cluster -> wants(cluster, key))) {
-      violations.report(this, key + " was deleted although its rack is in the spec");
+      violations.reportBlocking(this, key + " was deleted although its rack is in the spec");
     }
   }
 

@@ -210,7 +210,7 @@ final class BackupWorkload {
         () -> status(restore).has("backup") || status(restore).has("phase", "Failed"),
         needsPerson ? INTERVAL : TIMEOUT);
     if (!needsPerson && !status(restore).has("backup")) {
-      violations.report(
+      violations.reportBlocking(
           oracle, "a restore finds no backup, although nothing was lost: " + status(restore));
     }
   }
@@ -234,7 +234,8 @@ final class BackupWorkload {
         return;
       }
     }
-    violations.report(oracle, "backups and retention do not resume: " + store.directories());
+    violations.reportBlocking(
+        oracle, "backups and retention do not resume: " + store.directories());
   }
 
   private long directoriesOfSchedule() {
@@ -465,7 +466,7 @@ final class BackupWorkload {
         bug::onJobs,
         problem -> {
           if (problem.contains(ReconcileListener.ReconcileReport.INTERNAL_ERROR)) {
-            violations.report(oracle, problem);
+            violations.reportBlocking(oracle, problem);
           }
         });
   }

@@ -14,12 +14,24 @@ class OracleViolationsTest {
   @Test
   void noisyOracleDoesNotHideOthers() {
     IntStream.range(0, 1_000)
-        .forEach(_ -> violations.report(new NoExceptionOracle(violations), "again"));
-    violations.report(new IdempotenceOracle(violations), "once");
+        .forEach(_ -> violations.reportBlocking(new NoExceptionOracle(violations), "again"));
+    violations.reportNonBlocking(new IdempotenceOracle(violations), "once");
 
     assertThat(violations.all())
         .extracting(OracleViolation::oracle)
         .contains("NoExceptionOracle", "IdempotenceOracle");
     assertThat(violations.all()).hasSizeLessThan(20);
+  }
+
+  @Test
+  void falseAlarmsDoNotHideALaterLossThatTheSameOracleFinds() {
+    Oracle oracle = new Oracle() {};
+    IntStream.range(0, 1_000).forEach(_ -> violations.reportNonBlocking(oracle, "a false alarm"));
+    violations.reportBlocking(oracle, "a loss");
+
+    assertThat(violations.all())
+        .filteredOn(OracleViolation::blocksRelease)
+        .extracting(OracleViolation::message)
+        .containsExactly("a loss");
   }
 }

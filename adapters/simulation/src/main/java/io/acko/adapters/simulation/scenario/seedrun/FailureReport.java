@@ -20,14 +20,14 @@ public final class FailureReport {
 
   /**
    * Returns a short report of one failure. The report has room for only a few violations, so it
-   * lists the losses of data first.
+   * lists those that block a release first.
    */
   public static String of(SimulationResult failed) {
     String arguments = failed.profile().text() + " --seed " + failed.seed();
     return String.join(
         "\n",
         failed.violations().stream()
-            .sorted(Comparator.comparing(OracleViolation::dataLoss).reversed())
+            .sorted(Comparator.comparing(OracleViolation::blocksRelease).reversed())
             .limit(3)
             .map(found -> failed.profile().text() + " " + failed.seed() + ": " + found)
             .collect(Collectors.joining("\n")),

@@ -37,7 +37,7 @@ public final class DataLossLog {
 
   /** Notes a run if an oracle that guards data has failed it. */
   void check(SimulationResult run) {
-    if (run.violations().stream().anyMatch(OracleViolation::dataLoss)) {
+    if (run.violations().stream().anyMatch(OracleViolation::blocksRelease)) {
       DataLossFile.add(file, FailureReport.of(run));
     }
   }

@@ -36,11 +36,11 @@ class DataLossLogTest {
   @Test
   void notesADestroyedRecordBehindAnyNumberOfOtherViolations() {
     IntStream.range(0, 10)
-        .forEach(_ -> violations.report(new IdempotenceOracle(violations), "a write"));
+        .forEach(_ -> violations.reportNonBlocking(new IdempotenceOracle(violations), "a write"));
     log.check(failed(1));
     assertThat(file).doesNotExist();
 
-    violations.report(partialUpdates(), "an update destroyed a record");
+    violations.reportBlocking(partialUpdates(), "an update destroyed a record");
     log.check(failed(2));
     assertThat(file).content().contains("--seed 2\n", "an update destroyed a record");
   }
