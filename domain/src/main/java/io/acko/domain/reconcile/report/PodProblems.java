@@ -112,8 +112,13 @@ final class PodProblems {
             .flatMap(ObservedPod::nodeName)
             .map(name -> " (Kubernetes node " + name + ")")
             .orElse("");
+    // A server applies a write before it replicates it, and its copy can win when it rejoins.
+    String danger =
+        member.state() == Member.State.SPLIT
+            ? "; if clients still reached it after the split, acknowledged updates can be undone"
+            : "";
     return Reason.of(member.state().text())
-        .map(reason -> new Problem(reason, pod, pod + " " + state + node));
+        .map(reason -> new Problem(reason, pod, pod + " " + state + node + danger));
   }
 
   /**

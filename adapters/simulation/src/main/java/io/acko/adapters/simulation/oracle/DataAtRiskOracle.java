@@ -25,14 +25,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Compares the reason {@code RecordsMayBeLost} with what the simulated servers really hold. Each
  * check covers the time between two stable states that the status records.
  *
  * <p>The status must report the reason if a record existed in the first state and is on no server
- * in the second state. The status may report the reason only if enough servers lost their storage,
- * for example two servers with two replicas.
+ * in the second state. The status may be cautious, so its report counts as false only if no server
+ * lost its storage, or if only one server of a replicated cluster stopped.
  */
 public final class DataAtRiskOracle implements Oracle, MeshListener {
   private final ObjectStore store;
@@ -140,7 +141,7 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
             .possibleDataLoss()
             .map(PossibleDataLoss::pods)
             .equals(before.possibleDataLoss().map(PossibleDataLoss::pods))) {
-      requireLostStorage(before, after);
+      requirePlausibleLoss(before, after);
     }
     reported |= claimsLoss(change.after());
     if (before.disruption().lastStable().filter(stable.get()::isSameAs).isEmpty()) {
@@ -214,51 +215,45 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
     return cluster.clusterStatus().problem(Reason.RECORDS_MAY_BE_LOST).isPresent();
   }
 
-  private void requireLostStorage(PersistedOperatorState before, PersistedOperatorState after) {
+  private void requirePlausibleLoss(PersistedOperatorState before, PersistedOperatorState after) {
+    if (!after.possibleDataLoss().orElseThrow().namespaces().contains(client.namespace())) {
+      return;
+    }
     StableClusterSnapshot stable = before.disruption().lastStable().orElseThrow();
+    if (members.size() < stable.pods().size()) {
+      // A member was replaced before this oracle could note it, so its storage cannot be judged.
+      return;
+    }
+
     // A pod that is scaled down takes its records out of the cluster, even if its PVC is kept.
     Set<String> removed =
         after.journal().scaleDown().map(one -> one.pods().keySet()).orElse(Set.of());
-    long intact =
-        members.stream()
-            .filter(one -> !hasLostStorage(one))
-            .filter(one -> !(hasStopped(one) && removed.contains(one.pod().key().name())))
-            .count();
-    // A server holds replicas as soon as it has joined.
-    long lostAfterJoining =
-        added.values().stream()
-            .filter(one -> one.server().orElseThrow().clusterView().size() > 1)
-            .filter(this::hasLostStorage)
-            .count();
-    long emptied = stable.pods().size() - intact + lostAfterJoining;
-    long replicas =
-        members.stream()
-            .filter(this::hasLostStorage)
-            .flatMap(one -> one.server().stream())
-            .mapToLong(this::lastReplicas)
-            .reduce(
-                stable.storage().replicas().getOrDefault(client.namespace(), Integer.MAX_VALUE),
-                Math::min);
-    if (after.possibleDataLoss().orElseThrow().namespaces().contains(client.namespace())
-        && emptied < replicas) {
+    List<Member> stopped =
+        Stream.concat(members.stream(), added.values().stream())
+            .filter(one -> hasStopped(one) || hasLostStorage(one))
+            .toList();
+    if (stopped.stream()
+        .noneMatch(one -> hasLostStorage(one) || removed.contains(one.pod().key().name()))) {
+      violations.reportNonBlocking(this, "RecordsMayBeLost although no server lost its storage");
+    } else if (stopped.size() == 1 && wasReplicated(stopped.getFirst(), stable)) {
       violations.reportNonBlocking(
-          this,
-          "RecordsMayBeLost although only %d of %d replicas lost their storage"
-              .formatted(emptied, replicas));
+          this, "RecordsMayBeLost although only one server of a replicated cluster stopped");
     }
   }
 
   /**
-   * Returns how many replicas a new record got when this server last ran. That can be fewer than in
-   * the last stable state, if the server ran alone or its factor had been lowered.
+   * Returns whether records had several replicas, both in the last stable state and when this
+   * member last ran. In between, its server can have been left alone or got a lower factor.
    */
-  private long lastReplicas(Server server) {
-    if (server.nodeNamespace(client.namespace()).isEmpty()) {
-      return Integer.MAX_VALUE;
-    }
-    return server.clusterView().size() == 1
-        ? 1
-        : server.setting(client.namespace(), "replication-factor");
+  private boolean wasReplicated(Member member, StableClusterSnapshot stable) {
+    String namespace = client.namespace();
+    return stable.storage().replicas().getOrDefault(namespace, Integer.MAX_VALUE) > 1
+        && member.server().stream()
+            .filter(server -> server.nodeNamespace(namespace).isPresent())
+            .noneMatch(
+                server ->
+                    server.clusterView().size() == 1
+                        || server.setting(namespace, "replication-factor") == 1);
   }
 
   private boolean hasLostStorage(Member member) {

@@ -49,6 +49,19 @@ public enum Exemption {
   /** Enough members were running, but an update used a copy that had missed writes. */
   OLD_COPY_UPDATED,
 
+  /**
+   * A server that was cut off from its peers still had its former partition map, and applied an
+   * unacknowledged update to its outdated copy. A server applies a write before it replicates it.
+   */
+  CUT_OFF_SERVER_UPDATED,
+
+  /**
+   * The cluster had recovered without a server that kept running, and further members failed. The
+   * network then healed before the operator could react, and that server made up the minimum size.
+   * The servers count members without checking who they are.
+   */
+  OUTDATED_SERVER_REJOINED,
+
   /** An older write won, because the clock of its server was ahead. */
   CLOCK_SKEW,
 

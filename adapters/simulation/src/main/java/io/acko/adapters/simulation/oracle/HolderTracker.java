@@ -51,8 +51,21 @@ public final class HolderTracker implements Oracle, MeshListener {
   /** The earlier holders that the operator may still consider current. */
   private final List<Holders> earlier = new ArrayList<>();
 
-  /** The isolated servers whose replicas the other servers have already restored. */
+  /**
+   * The isolated servers whose replicas the other servers have already restored. A server that
+   * returns while the others lack records stays in this list, because they cannot bring it up to
+   * date.
+   */
   private final List<Server> leftBehind = new ArrayList<>();
+
+  /** Since when the servers that are not {@link #leftBehind} have lacked records. */
+  private Optional<Instant> othersIncompleteSince = Optional.empty();
+
+  /**
+   * Whether the operator had time to react to that, before any server that was left behind
+   * returned.
+   */
+  private boolean reactionWasDueBeforeRejoin;
 
   private Holders holders = Holders.NONE;
   private MinimumPolicy policy = MinimumPolicy.NONE;
@@ -121,6 +134,18 @@ public final class HolderTracker implements Oracle, MeshListener {
   /** Returns the volumes of the isolated servers whose replicas this group has already restored. */
   List<Volume> volumesLeftBehindBy(List<Server> group) {
     return volumesOf(leftBehind.stream().takeWhile(one -> !group.contains(one)).toList());
+  }
+
+  /**
+   * Returns whether this group reaches its minimum size only with a server that was left behind,
+   * and that returned before the operator could react to the failure of the other members.
+   */
+  boolean rejoinedServerMadeUpMinimum(List<Server> group) {
+    List<Server> rejoined =
+        group.stream().filter(one -> leftBehind.contains(one) && !one.isCutOff()).toList();
+    return othersIncompleteSince.isPresent()
+        && !reactionWasDueBeforeRejoin
+        && rejoined.stream().anyMatch(one -> group.size() - rejoined.size() < one.minClusterSize());
   }
 
   /**
@@ -227,11 +252,11 @@ public final class HolderTracker implements Oracle, MeshListener {
     updatePolicy();
 
     List<Server> running = aerospike.mesh().running();
-    trackRejoins(running);
     List<Volume> present = volumesOf(running.stream().filter(one -> !one.isCutOff()).toList());
     complete =
         holders.areCoveredBy(present)
             || holders.absentFrom(present).stream().noneMatch(servers::containsKey);
+    trackRejoins(running, present);
     if (isStable(running) && (complete || hasDesiredSize(running))) {
       setHolders(new Holders(present, replicas(running.getFirst())));
     }
@@ -250,8 +275,23 @@ public final class HolderTracker implements Oracle, MeshListener {
   }
 
   /** A server that returns to a cluster that has recovered without it is a new member. */
-  private void trackRejoins(List<Server> running) {
-    if (leftBehind.removeIf(server -> !isApart(server))) {
+  private void trackRejoins(List<Server> running, List<Volume> present) {
+    boolean othersComplete =
+        leftBehind.isEmpty()
+            || complete
+            || holders.without(volumesOf(leftBehind)).areCoveredBy(present);
+    if (othersComplete) {
+      othersIncompleteSince = Optional.empty();
+      reactionWasDueBeforeRejoin = false;
+    } else {
+      Instant since = othersIncompleteSince.orElse(engine.now());
+      othersIncompleteSince = Optional.of(since);
+      reactionWasDueBeforeRejoin |=
+          leftBehind.stream().allMatch(HolderTracker::isApart) && reaction.isDueFor(since);
+    }
+
+    if (leftBehind.removeIf(
+        server -> !isApart(server) && (othersComplete || !server.isRunning()))) {
       markChange();
     }
     List<Server> cutOff =

@@ -133,7 +133,7 @@ public final class PartialUpdateOracle implements Oracle, MeshListener {
     // losses.
     if (!absent.isEmpty()) {
       destroyed++;
-      exemption(group, stub)
+      exemption(through, group, update)
           .ifPresentOrElse(
               exemption -> excuse(exemption, through, group),
               () ->
@@ -153,7 +153,8 @@ public final class PartialUpdateOracle implements Oracle, MeshListener {
     return bins.has(OWNER) && bins.get(BALANCE) >= account.balance();
   }
 
-  private Optional<Exemption> exemption(List<Server> group, boolean stub) {
+  private Optional<Exemption> exemption(
+      Server through, List<Server> group, DataPath.Update update) {
     Holders holders = tracker.holders();
     List<Holders.Volume> present = tracker.volumesOf(group);
     if (!tracker.policy().protects(namespace) || holders.replicas() == 1) {
@@ -162,18 +163,39 @@ public final class PartialUpdateOracle implements Oracle, MeshListener {
     if (tracker.minimumMayBeTooLow()) {
       return Optional.of(Exemption.MEMBERSHIP_NOT_OBSERVED);
     }
-    return Optional.of(Exemption.OLD_COPY_UPDATED)
-        .filter(
-            _ ->
-                !stub
-                    && (holders.areCoveredBy(present)
-                        || holders
-                            .without(tracker.volumesLeftBehindBy(group))
-                            .areCoveredBy(present)));
+    if (tracker.rejoinedServerMadeUpMinimum(group)) {
+      return Optional.of(Exemption.OUTDATED_SERVER_REJOINED);
+    }
+    if (!update.before().has(OWNER)) {
+      // The remaining exemptions excuse the update of an old copy, but never a stub.
+      return Optional.empty();
+    }
+    if (holders.areCoveredBy(present)
+        || holders.without(tracker.volumesLeftBehindBy(group)).areCoveredBy(present)) {
+      return Optional.of(Exemption.OLD_COPY_UPDATED);
+    }
+    if (isCutOffWithFormerMap(through) && !(update.outcome() instanceof Write.Acked)) {
+      return Optional.of(Exemption.CUT_OFF_SERVER_UPDATED);
+    }
+    return Optional.empty();
+  }
+
+  /** Returns whether the partition map of a server still lists peers that it cannot reach. */
+  private boolean isCutOffWithFormerMap(Server server) {
+    return server.isCutOff()
+        && server
+            .nodeNamespace(namespace)
+            .map(NodeNamespace::partitionTable)
+            .filter(table -> table.members().size() > 1)
+            .isPresent();
   }
 
   private void excuse(Exemption exemption, Server through, List<Server> group) {
     exemptions.use(exemption);
+    if (exemption == Exemption.CUT_OFF_SERVER_UPDATED) {
+      // No incomplete cluster has formed, so the operator sees only a split.
+      return;
+    }
     if (unreported.isEmpty()
         && !statusReports
         && !(acceptedGeneration > 0 && tracker.holders().replicas() == 1)

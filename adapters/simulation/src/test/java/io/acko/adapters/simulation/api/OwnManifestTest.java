@@ -63,8 +63,30 @@ class OwnManifestTest {
             WriteCondition.ANY,
             new ObjectStatus.OfCluster(status));
 
+    assertThatThrownBy(cluster::verify).hasMessageContaining("although no server lost its storage");
+  }
+
+  @Test
+  @Tag("full")
+  void warningAfterOnlyOneStopIsAViolation() {
+    SimulatedCluster afterTwoStops =
+        SimulatedCluster.fromResource("/io/acko/adapters/simulation/api/ledger.yaml");
+    afterTwoStops
+        .start()
+        .crashPod("ledger-0-0")
+        .crashPod("ledger-0-1")
+        .await(() -> afterTwoStops.status().operatorState().possibleDataLoss().isPresent());
+    cluster.start().crashPod("ledger-0-0");
+
+    store()
+        .updateStatus(
+            StoreWriter.OPERATOR,
+            cluster.env().user().cluster().orElseThrow().key(),
+            WriteCondition.ANY,
+            new ObjectStatus.OfCluster(afterTwoStops.status()));
+
     assertThatThrownBy(cluster::verify)
-        .hasMessageContaining("only 0 of 2 replicas lost their storage");
+        .hasMessageContaining("only one server of a replicated cluster stopped");
   }
 
   @Test

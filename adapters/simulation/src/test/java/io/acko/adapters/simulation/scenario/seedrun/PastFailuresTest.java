@@ -94,7 +94,10 @@ class PastFailuresTest {
     "a machine dies with an old pod and one that has just joined, durability, 3007741",
     "evicted records return to a pod that has gained partitions, routine, 3008250",
     "the factor is lowered to 2 after two pods have lost their records, short, 3008533",
-    "a migration setting is edited while a drained pod begins a hold, short, 3007814"
+    "a migration setting is edited while a drained pod begins a hold, short, 3007814",
+    "a loss is reported cautiously after a lower factor, short, 98",
+    "a server that is cut off updates its outdated copy, short, 3009476",
+    "a pod that has served alone loses its volume while another copies from it, short, 3010694"
   })
   void hasNoViolations(String situation, String profile, long seed) {
     SimulationResult outcome = Simulation.run(Scenario.of(Profile.parse(profile), seed));
