@@ -102,14 +102,15 @@ jobs:
           mvn -Pnightly test "${options[@]}" 2>&1 | tee explore.log
           # Maven also succeeds if no test has the given name.
           grep -q 'Tests run: [1-9]' explore.log
-      # Also after a cancellation or the timeout of the job, because a loss must block a release.
+      # Also after a cancellation or the timeout of the job, because what was found until then can block a release.
       - if: always()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
-          name: findings-loss-${{ matrix.inputs }}-${{ github.run_attempt }}
+          name: findings-noted-${{ matrix.inputs }}-${{ github.run_attempt }}
           path: |
-            domain/target/data-loss.txt
-            adapters/simulation/target/data-loss.txt
+            domain/target/blocking.txt
+            adapters/simulation/target/blocking.txt
+            adapters/simulation/target/non-blocking.txt
           if-no-files-found: ignore
       - if: steps.tests.outcome == 'failure'
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
@@ -160,12 +161,12 @@ jobs:
         run: |
           mvn -pl bootstrap -am -Pe2e test -Dtest=SoakE2E -De2e.soak=PT1H -De2e.timeout-minutes=15 2>&1 | tee soak.log
           grep -q 'Tests run: [1-9]' soak.log
-      # Also after a cancellation or the timeout of the job, because a loss must block a release.
+      # Also after a cancellation or the timeout of the job, because what was found until then can block a release.
       - if: always()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
-          name: findings-loss-soak-${{ github.run_attempt }}
-          path: bootstrap/target/data-loss.txt
+          name: findings-noted-soak-${{ github.run_attempt }}
+          path: bootstrap/target/blocking.txt
           if-no-files-found: ignore
       - name: Save the logs of the node
         if: steps.tests.outcome == 'failure'
@@ -185,7 +186,7 @@ jobs:
   report:
     name: Report the failures of new seeds
     needs: [explore, soak]
-    if: always() # a cancelled run may have found a loss
+    if: always() # a cancelled run may have findings
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     permissions:

@@ -33,7 +33,7 @@ import java.util.Set;
  */
 final class SoakRun {
   /** The nightly workflow looks for this file, which blocks a release. */
-  private static final Path DATA_LOSS = Path.of("target", "data-loss.txt");
+  private static final Path DATA_LOSS = Path.of("target", "blocking.txt");
 
   private static final int MAX_OPERATIONS_BETWEEN_ACTIONS = 600;
   private static final int EXAMPLES = 5;

@@ -26,10 +26,10 @@ class NightlyGateTest {
     "echo success, echo issues/7; echo issues/8, 1, close issues/7 issues/8",
     "echo success, return 4, 4, ''"
   })
-  void releaseNeedsAPassedRunAndNoFailedOneOrOpenLoss(
-      String runs, String losses, int exitCode, String message)
+  void releaseNeedsAPassedRunAndNoFailedOneOrOpenBlocker(
+      String runs, String blockers, int exitCode, String message)
       throws IOException, InterruptedException {
-    String gh = "case $* in *--commit*) %s;; issue*) %s;; esac".formatted(runs, losses);
+    String gh = "case $* in *--commit*) %s;; issue*) %s;; esac".formatted(runs, blockers);
 
     Shell.Result result = release("gh", gh, "check-nightly abc");
 
@@ -38,7 +38,7 @@ class NightlyGateTest {
   }
 
   @Test
-  void releaseWaitsForARunThatMayStillReportALoss() throws IOException, InterruptedException {
+  void releaseWaitsForARunThatMayStillReportABlocker() throws IOException, InterruptedException {
     String gh = "case $* in *--commit*) echo success;; *in_progress*) echo runs/12;; esac";
 
     Shell.Result result = release("gh", gh, "check-nightly abc");
@@ -48,18 +48,32 @@ class NightlyGateTest {
   }
 
   @Test
-  void onlyALossGetsTheLabelThatBlocksARelease(@TempDir Path findings)
+  void findingsThatDoNotBlockGetTheLabelTriage(@TempDir Path findings)
       throws IOException, InterruptedException {
     assertThat(report(findings.resolve("absent"))).isEmpty();
     assertThat(report(findings)).isEmpty();
 
-    Files.writeString(findings.resolve("explore.log"), "  replay:  acko simulate --seed 7\n");
+    Files.writeString(findings.resolve("non-blocking.txt"), "replay: acko simulate --seed 7\n");
     assertThat(report(findings))
         .contains("issue create --label triage", "runs/12", "acko simulate --seed 7");
+  }
 
-    Path target = Files.createDirectories(findings.resolve("findings-soak-1/bootstrap/target"));
-    Files.writeString(target.resolve("data-loss.txt"), "3 writes were lost\n");
-    assertThat(report(findings)).contains("issue create --label data-loss", "3 writes were lost");
+  @ParameterizedTest
+  @CsvSource({
+    "blocking.txt, 3 writes were lost, 3 writes were lost",
+    // A step that hangs leaves only its log.
+    "explore.log, 100 of 2000 seeds, runs/12",
+    "explore.log, replay: acko simulate --seed 8, acko simulate --seed 8"
+  })
+  void blockingFindingOrFailedStepBlocksARelease(
+      String file, String content, String expected, @TempDir Path findings)
+      throws IOException, InterruptedException {
+    Path artifact = Files.createDirectories(findings.resolve("findings-seeds-1"));
+    Files.writeString(artifact.resolve("non-blocking.txt"), "a false alarm\n");
+    Files.writeString(artifact.resolve(file), content + "\n");
+
+    assertThat(report(findings))
+        .contains("issue create --label release-blocker", expected, "a false alarm");
   }
 
   @Test

@@ -5,7 +5,7 @@ import static io.acko.domain.backup.ScheduledStore.FOREIGN;
 import static io.acko.domain.backup.ScheduledStore.SCHEDULE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.DataLossFile;
+import io.acko.domain.FindingsFile;
 import io.acko.domain.PropertySeed;
 import io.acko.domain.backup.ScheduledStore.Damage;
 import io.acko.domain.backup.job.JobResult;
@@ -35,7 +35,7 @@ class BackupHistoryPropertyTest {
       } catch (AssertionError | RuntimeException failure) {
         // These properties guard the last good backup, so a failure must block a release.
         String replay = "BackupHistoryPropertyTest fails with -Dproperty.seed=" + seed;
-        DataLossFile.add(DataLossFile.OF_THE_BUILD, replay + ": " + failure + "\n");
+        FindingsFile.add(FindingsFile.BLOCKING, replay + ": " + failure + "\n");
         throw new AssertionError(replay, failure);
       }
     }

@@ -10,6 +10,7 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.adapters.simulation.oracle.FittingChangeOracle;
+import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.adapters.simulation.oracle.Sizing;
 import io.acko.adapters.simulation.oracle.Sizing.Setting;
 import io.acko.domain.spec.ClusterSpec;
@@ -323,8 +324,9 @@ final class RoutineWorkload {
     return env.user().cluster().orElseThrow().clusterStatus().problem(reason).map(Problem::message);
   }
 
+  /** The workload goes on after a false alarm, which would otherwise hide a later loss. */
   private boolean hasFailed() {
-    return !oracles.violations().all().isEmpty();
+    return oracles.violations().all().stream().anyMatch(OracleViolation::blocksRelease);
   }
 
   private String image() {

@@ -8,6 +8,7 @@ import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.adapters.simulation.scenario.Scenario.Profile;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -48,6 +49,18 @@ public record SimulationResult(
 
   public boolean passed() {
     return violations.isEmpty();
+  }
+
+  /** Returns whether any violation blocks a release. */
+  public boolean blocksRelease() {
+    return violations.stream().anyMatch(OracleViolation::blocksRelease);
+  }
+
+  /** Returns the violations that block a release and then the others, each in the order of time. */
+  public List<OracleViolation> violationsBySeverity() {
+    return violations.stream()
+        .sorted(Comparator.comparing(OracleViolation::blocksRelease).reversed())
+        .toList();
   }
 
   /** Returns the choices that reproduce this run. */

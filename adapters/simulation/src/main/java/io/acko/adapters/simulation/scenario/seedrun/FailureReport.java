@@ -1,12 +1,10 @@
 package io.acko.adapters.simulation.scenario.seedrun;
 
-import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.SimulationResult;
 import io.acko.adapters.simulation.scenario.shrink.ScenarioSource;
 import io.acko.adapters.simulation.scenario.shrink.ShrinkReport;
 import io.acko.adapters.simulation.scenario.shrink.Shrinker;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -26,11 +24,11 @@ public final class FailureReport {
     String arguments = failed.profile().text() + " --seed " + failed.seed();
     return String.join(
         "\n",
-        failed.violations().stream()
-            .sorted(Comparator.comparing(OracleViolation::blocksRelease).reversed())
+        failed.violationsBySeverity().stream()
             .limit(3)
             .map(found -> failed.profile().text() + " " + failed.seed() + ": " + found)
             .collect(Collectors.joining("\n")),
+        "  release: " + (failed.blocksRelease() ? "blocked" : "not blocked"),
         "  commit:  " + BuildCommit.ofThisBuild(),
         "  replay:  bootstrap/bin/acko simulate --profile " + arguments,
         "  shrink:  bootstrap/bin/acko simulate --profile " + arguments + " --shrink",

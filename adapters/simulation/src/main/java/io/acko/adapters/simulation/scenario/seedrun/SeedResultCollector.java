@@ -9,18 +9,25 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 
-/** Aggregates run results. Counts all failures and keeps those with the lowest seeds. */
+/**
+ * Aggregates run results. Counts all failures, and keeps a few: first those that block a release,
+ * and then those with the lowest seeds.
+ */
 final class SeedResultCollector {
   private static final int KEPT = 20;
-  private static final Comparator<SimulationResult> BY_SEED =
-      Comparator.comparingLong(SimulationResult::seed);
+  private static final Comparator<SimulationResult> REPORT_ORDER =
+      Comparator.comparing(SimulationResult::blocksRelease)
+          .reversed()
+          .thenComparingLong(SimulationResult::seed);
 
   private final TreeMap<Profile, SeedRunSummary.ProfileTotals> shares = new TreeMap<>();
   private final TreeMap<String, Integer> met = new TreeMap<>();
-  private final PriorityQueue<SimulationResult> failed = new PriorityQueue<>(BY_SEED.reversed());
+  private final PriorityQueue<SimulationResult> failed =
+      new PriorityQueue<>(REPORT_ORDER.reversed());
   private final TreeMap<Exemption, Integer> exemptions = new TreeMap<>();
   private long executed;
   private long failures;
+  private long blocking;
 
   void add(SimulationResult outcome, Duration took) {
     executed++;
@@ -33,6 +40,9 @@ final class SeedResultCollector {
         .exemptions()
         .keySet()
         .forEach(exemption -> exemptions.merge(exemption, 1, Integer::sum));
+    if (outcome.blocksRelease()) {
+      blocking++;
+    }
     if (!outcome.passed()) {
       failures++;
       failed.add(outcome);
@@ -51,7 +61,7 @@ final class SeedResultCollector {
   }
 
   SeedRunSummary summary(Duration took) {
-    List<SimulationResult> first = failed.stream().sorted(BY_SEED).toList();
-    return new SeedRunSummary(executed, failures, first, shares, met, exemptions, took);
+    List<SimulationResult> first = failed.stream().sorted(REPORT_ORDER).toList();
+    return new SeedRunSummary(executed, failures, blocking, first, shares, met, exemptions, took);
   }
 }

@@ -14,7 +14,9 @@ import java.util.TreeMap;
  * The aggregated result of a range of seeds.
  *
  * @param failures the number of failed runs
- * @param failed the failed runs with the lowest seeds
+ * @param blocking the number of failed runs that block a release
+ * @param failed some failed runs: first those that block a release, then those with the lowest
+ *     seeds
  * @param coverage the number of runs that exercised each situation
  * @param exemptions the number of runs that used each exemption, which is an accepted reason why a
  *     guarantee was not met
@@ -23,6 +25,7 @@ import java.util.TreeMap;
 public record SeedRunSummary(
     long seeds,
     long failures,
+    long blocking,
     List<SimulationResult> failed,
     SortedMap<Profile, ProfileTotals> profiles,
     SortedMap<String, Integer> coverage,
@@ -45,12 +48,14 @@ public record SeedRunSummary(
         new StringBuilder(
             String.format(
                 Locale.ROOT,
-                "%d seeds in %.1f s: %.1f seeds/s, virtual:real %d:1, %d failed%n",
+                "%d seeds in %.1f s: %.1f seeds/s, virtual:real %d:1, %d failed (%d blocking, %d not blocking)%n",
                 seeds,
                 took.toMillis() / 1000.0,
                 seeds * 1000.0 / Math.max(1, took.toMillis()),
                 virtual.toMillis() / Math.max(1, took.toMillis()),
-                failures));
+                failures,
+                blocking,
+                failures - blocking));
     profiles.forEach(
         (profile, share) ->
             text.append(

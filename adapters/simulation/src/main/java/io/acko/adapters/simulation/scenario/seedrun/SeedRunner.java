@@ -10,18 +10,24 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /** Runs a range of seeds on all cores and reports progress. */
 public final class SeedRunner {
+  /** A seed normally takes seconds, so one that takes this long hangs. */
+  private static final Duration TIME_LIMIT = Duration.ofMinutes(10);
+
   private final LongFunction<Scenario> scenarios;
   private final Function<Scenario, SimulationResult> run;
   private final Progress progress;
 
   public SeedRunner(LongFunction<Scenario> scenarios, Progress progress) {
-    this(scenarios, Simulation::run, progress);
+    this(scenarios, SeedRunner::runWithTimeLimit, progress);
   }
 
   /** Creates a runner with a custom function to run each scenario. */
@@ -34,15 +40,43 @@ public final class SeedRunner {
     this.progress = progress;
   }
 
+  /**
+   * Runs one scenario.
+   *
+   * @throws IllegalStateException if the run throws an exception or hangs
+   */
+  public static SimulationResult runWithTimeLimit(Scenario scenario) {
+    return runWithin(scenario, TIME_LIMIT);
+  }
+
+  static SimulationResult runWithin(Scenario scenario, Duration limit) {
+    String name = scenario.profile().text() + " seed " + scenario.seed();
+    FutureTask<SimulationResult> task = new FutureTask<>(() -> Simulation.run(scenario));
+    // A simulation runs each reconcile on a virtual thread. It runs on a virtual thread itself, so
+    // that passing control between the two needs no context switch in the operating system.
+    Thread.startVirtualThread(task);
+    try {
+      return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException broken) {
+      throw new IllegalStateException(name + " threw " + broken.getCause(), broken);
+    } catch (TimeoutException hangs) {
+      task.cancel(/* mayInterruptIfRunning= */ true);
+      throw new IllegalStateException(name + " hangs: it has not ended within " + limit, hangs);
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while running " + name, stopped);
+    }
+  }
+
   /** Runs {@code count} seeds. An exception in any run aborts all of them. */
   public SeedRunSummary run(long from, long count) {
     long began = System.nanoTime();
     int cores = Runtime.getRuntime().availableProcessors();
     SeedResultCollector results = new SeedResultCollector();
     AtomicLong next = new AtomicLong(from);
-    // A simulation runs each reconcile on a virtual thread. The workers are virtual threads too, so
-    // that passing control between the two needs no context switch in the operating system.
-    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+    // The workers are platform threads, because runs that hang can keep all virtual threads from
+    // running, and a worker must still notice the time limit then.
+    try (ExecutorService threads = Executors.newFixedThreadPool(cores)) {
       List<Future<?>> workers = new ArrayList<>();
       for (int i = 0; i < cores; i++) {
         workers.add(threads.submit(() -> work(next, from + count, count, results, began)));
@@ -70,7 +104,7 @@ public final class SeedRunner {
       worker.get();
     } catch (ExecutionException broken) {
       next.set(end);
-      throw new IllegalStateException("a simulation run threw an exception", broken.getCause());
+      throw new IllegalStateException("a simulation run did not end normally", broken.getCause());
     } catch (InterruptedException stopped) {
       next.set(end);
       Thread.currentThread().interrupt();

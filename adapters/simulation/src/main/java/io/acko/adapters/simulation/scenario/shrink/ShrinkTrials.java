@@ -17,11 +17,11 @@ import java.util.function.Supplier;
 /**
  * Repeats a failing simulation run with candidates, which are simplified lists of its random
  * choices. Keeps the smallest run in which the same oracle (a correctness check) still reports a
- * violation.
+ * violation of the same kind.
  */
 final class ShrinkTrials {
   private final Supplier<Scenario> scenario;
-  private final String oracle;
+  private final OracleViolation original;
   private final int mostRuns;
   private final Shrinker.Progress progress;
   private SimulationResult best;
@@ -34,12 +34,12 @@ final class ShrinkTrials {
   ShrinkTrials(
       Supplier<Scenario> scenario,
       SimulationResult failing,
-      String oracle,
+      OracleViolation original,
       int mostRuns,
       Shrinker.Progress progress) {
     this.scenario = scenario;
     this.best = failing;
-    this.oracle = oracle;
+    this.original = original;
     this.mostRuns = mostRuns;
     this.progress = progress;
   }
@@ -62,7 +62,7 @@ final class ShrinkTrials {
   }
 
   Optional<OracleViolation> finding(SimulationResult outcome) {
-    return outcome.violations().stream().filter(one -> one.oracle().equals(oracle)).findFirst();
+    return outcome.violations().stream().filter(original::isSameKindAs).findFirst();
   }
 
   /** Returns the choices that can still be removed. */

@@ -45,14 +45,14 @@ public final class Shrinker {
    */
   public Optional<ShrinkResult> shrink(Supplier<Scenario> scenario) {
     SimulationResult failing = Simulation.run(scenario.get());
-    return failing.violations().stream()
+    return failing.violationsBySeverity().stream()
         .findFirst()
         .map(finding -> shrink(scenario, failing, finding));
   }
 
   private ShrinkResult shrink(
       Supplier<Scenario> scenario, SimulationResult failing, OracleViolation first) {
-    ShrinkTrials trials = new ShrinkTrials(scenario, failing, first.oracle(), mostRuns, progress);
+    ShrinkTrials trials = new ShrinkTrials(scenario, failing, first, mostRuns, progress);
     boolean smaller = !trials.accepts(List.of());
     while (smaller && !trials.isExhausted()) {
       smaller = families(trials);

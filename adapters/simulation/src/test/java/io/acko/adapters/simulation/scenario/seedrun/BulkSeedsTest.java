@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs the seeds up to 2,000 that {@link RandomSeedsTest} leaves. {@code -Dseeds=2000} and {@code
- * -Dseeds.from=2001} set another range.
+ * -Dseeds.from=2001} set another range. Only a violation that blocks a release fails this test. The
+ * others are printed and counted.
  */
 @Tag("nightly")
 @Tag("seeds")
@@ -46,9 +47,10 @@ class BulkSeedsTest {
           "fencing writes");
 
   @Test
-  void allSeedsPassAndReachTheRequiredSituations() {
-    SeedRunSummary summary = RandomSeedsTest.assertSeedsPass(FROM, SEEDS);
+  void noSeedBlocksAReleaseAndTheRequiredSituationsOccur() {
+    SeedRunSummary summary = RandomSeedsTest.run(FROM, SEEDS);
 
+    assertThat(summary.blocking()).as(() -> RandomSeedsTest.report(summary)).isZero();
     System.out.println("coverage: " + summary.coverage());
     if (SEEDS >= MIN_SEEDS_FOR_COVERAGE) {
       assertThat(summary.coverage().keySet()).containsAll(REQUIRED_COVERAGE);

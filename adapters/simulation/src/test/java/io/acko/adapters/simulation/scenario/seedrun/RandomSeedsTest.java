@@ -3,7 +3,6 @@ package io.acko.adapters.simulation.scenario.seedrun;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.scenario.Scenario;
-import io.acko.adapters.simulation.scenario.Simulation;
 import io.acko.adapters.simulation.scenario.SimulationResult;
 import io.acko.adapters.simulation.scenario.shrink.Shrinker;
 import java.time.Duration;
@@ -36,8 +35,14 @@ class RandomSeedsTest {
     assertSeedsPass(1 + MIX_PERIOD, LAST_SEED - MIX_PERIOD);
   }
 
+  private static void assertSeedsPass(long from, long count) {
+    SeedRunSummary summary = run(from, count);
+
+    assertThat(summary.failures()).as(() -> report(summary)).isZero();
+  }
+
   /** Runs a range of seeds on all cores, and replays some from their recorded choices. */
-  static SeedRunSummary assertSeedsPass(long from, long count) {
+  static SeedRunSummary run(long from, long count) {
     Queue<String> different = new ConcurrentLinkedQueue<>();
     SeedRunSummary summary =
         new SeedRunner(
@@ -48,15 +53,14 @@ class RandomSeedsTest {
 
     System.out.print(summary.text());
     assertThat(different).as("seeds whose replay differs").isEmpty();
-    assertThat(summary.failures()).as(() -> report(summary)).isZero();
     return summary;
   }
 
   private static SimulationResult runAndSometimesReplay(
       Scenario scenario, Queue<String> different) {
-    SimulationResult outcome = DataLossLog.OF_THE_BUILD.run(scenario);
+    SimulationResult outcome = FindingsLog.OF_THE_BUILD.run(scenario);
     if (scenario.seed() % REPLAY_PERIOD == 1) {
-      SimulationResult again = Simulation.run(scenario.withChoices(outcome.choices()));
+      SimulationResult again = SeedRunner.runWithTimeLimit(scenario.withChoices(outcome.choices()));
       if (again.traceHash() != outcome.traceHash()
           || !again.firedChoices().equals(outcome.firedChoices())) {
         different.add(outcome.profile().text() + " " + outcome.seed());
@@ -65,7 +69,7 @@ class RandomSeedsTest {
     return outcome;
   }
 
-  private static String report(SeedRunSummary summary) {
+  static String report(SeedRunSummary summary) {
     return FailureReport.of(
         summary,
         failed -> Scenario.of(failed.profile(), failed.seed()),

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -107,6 +108,18 @@ class SeedRunnerTest {
         .isThrownBy(() -> broken.run(1, 10))
         .havingRootCause()
         .withMessageStartingWith("seed ");
+  }
+
+  @Test
+  @Tag("full")
+  void seedThatHangsFails() {
+    Semaphore never = new Semaphore(0);
+    SetupHook hanging = env -> env.engine().after(Duration.ZERO, never::acquireUninterruptibly);
+
+    assertThatIllegalStateException()
+        .isThrownBy(
+            () -> SeedRunner.runWithin(Scenario.basic(7).with(hanging), Duration.ofMillis(50)))
+        .withMessageStartingWith("basic seed 7 hangs");
   }
 
   @Test

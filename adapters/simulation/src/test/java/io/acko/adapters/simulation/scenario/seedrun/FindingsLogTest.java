@@ -22,15 +22,17 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class DataLossLogTest {
+class FindingsLogTest {
   private final SimulationEnvironment env = new SimulationEnvironment(new Seed(1), 10);
   private final OracleViolations violations = new OracleViolations(env.engine());
-  private final Path file;
-  private final DataLossLog log;
+  private final Path blocking;
+  private final Path nonBlocking;
+  private final FindingsLog log;
 
-  DataLossLogTest(@TempDir Path directory) {
-    file = directory.resolve("data-loss.txt");
-    log = new DataLossLog(file);
+  FindingsLogTest(@TempDir Path directory) {
+    blocking = directory.resolve("blocking.txt");
+    nonBlocking = directory.resolve("non-blocking.txt");
+    log = new FindingsLog(blocking, nonBlocking);
   }
 
   @Test
@@ -38,11 +40,26 @@ class DataLossLogTest {
     IntStream.range(0, 10)
         .forEach(_ -> violations.reportNonBlocking(new IdempotenceOracle(violations), "a write"));
     log.check(failed(1));
-    assertThat(file).doesNotExist();
+    assertThat(blocking).doesNotExist();
+    assertThat(nonBlocking).content().contains("--seed 1\n", "release: not blocked");
 
     violations.reportBlocking(partialUpdates(), "an update destroyed a record");
     log.check(failed(2));
-    assertThat(file).content().contains("--seed 2\n", "an update destroyed a record");
+    assertThat(blocking).content().contains("--seed 2\n", "an update destroyed a record");
+  }
+
+  @Test
+  void summaryCountsAllFailuresAndListsABlockingOneFirst() {
+    SeedResultCollector results = new SeedResultCollector();
+    violations.reportNonBlocking(new IdempotenceOracle(violations), "a write");
+    IntStream.rangeClosed(1, 30).forEach(seed -> results.add(failed(seed), Duration.ZERO));
+    violations.reportBlocking(partialUpdates(), "an update destroyed a record");
+    results.add(failed(31), Duration.ZERO);
+
+    SeedRunSummary summary = results.summary(Duration.ZERO);
+
+    assertThat(summary.text()).contains("31 failed (1 blocking, 30 not blocking)");
+    assertThat(summary.failed()).extracting(SimulationResult::seed).startsWith(31L, 1L);
   }
 
   @Test
@@ -58,7 +75,7 @@ class DataLossLogTest {
 
     assertThatIllegalStateException().isThrownBy(() -> log.run(Scenario.basic(7).with(throwing)));
 
-    assertThat(file).content().contains("basic seed 7", "broken");
+    assertThat(blocking).content().contains("basic seed 7", "broken");
   }
 
   private PartialUpdateOracle partialUpdates() {

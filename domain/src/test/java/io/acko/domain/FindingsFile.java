@@ -9,14 +9,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The file in which a test with random inputs reports a loss of data. If the nightly workflow finds
- * this file, it opens an issue that blocks a release.
+ * The files in which tests with random inputs report what they find. The nightly workflow turns
+ * them into an issue. The paths are below the directory of the module whose tests are running.
  */
-public final class DataLossFile {
-  /** The path below the directory of the module whose tests are running. */
-  public static final Path OF_THE_BUILD = Path.of("target", "data-loss.txt");
+public final class FindingsFile {
+  /** The findings that block a release. */
+  public static final Path BLOCKING = Path.of("target", "blocking.txt");
 
-  private DataLossFile() {}
+  /** The findings that are only counted. */
+  public static final Path NON_BLOCKING = Path.of("target", "non-blocking.txt");
+
+  private FindingsFile() {}
 
   /** Appends a report, and creates the file if needed. */
   public static synchronized void add(Path file, String report) {
