@@ -13,6 +13,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.KubernetesNodeAddresses;
@@ -89,7 +90,7 @@ public final class TestCluster {
     private boolean reportedMissingData;
     private Optional<String> configHash = Optional.empty();
     private Optional<List<ObservedPod.Mount>> mounts = Optional.empty();
-    private Optional<String> changedIn = Optional.empty();
+    private Optional<AppliedSettings> changedIn = Optional.empty();
     private Optional<String> withAddresses = Optional.empty();
     private Optional<ObservedVolumeInit> volumes = Optional.empty();
     private Optional<ObservedRefill> refill = Optional.empty();
@@ -200,8 +201,13 @@ public final class TestCluster {
     }
 
     public Pod marked(String hash, String process) {
+      return marked(hash, new AppliedSettings("", process, List.of()));
+    }
+
+    /** Sets the annotations with which the operator records a dynamic change. */
+    public Pod marked(String hash, AppliedSettings applied) {
       configHash = Optional.of(hash);
-      changedIn = Optional.of(process);
+      changedIn = Optional.of(applied);
       return this;
     }
 

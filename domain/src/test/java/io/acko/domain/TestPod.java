@@ -79,7 +79,7 @@ public final class TestPod {
                 ServerContainerState.READY,
                 Optional.empty(),
                 none,
-                none,
+                Optional.empty(),
                 /* reportedMissingData= */ false),
             new Readiness(true, Optional.empty(), false, false, false, false),
             Optional.empty(),
@@ -185,7 +185,7 @@ public final class TestPod {
             ready ? ServerContainerState.READY : ServerContainerState.RUNNING,
             containers.problem(),
             containers.containerRunId(),
-            containers.dynamicConfigRunId(),
+            containers.appliedSettings(),
             containers.reportedMissingData());
     readiness =
         new Readiness(

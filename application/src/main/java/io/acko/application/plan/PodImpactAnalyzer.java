@@ -91,9 +91,6 @@ public record PodImpactAnalyzer(
     operation
         .filter(run -> run.isPending(pod.name(), pod.uid()))
         .ifPresent(run -> why.add("operation " + run.id() + " requests a restart"));
-    if (pod.hasLostSettings()) {
-      why.add("its server has restarted without the dynamic changes");
-    }
     boolean restart = !why.isEmpty();
     Optional<ConfigChangeImpact> config =
         configuration.stream().filter(one -> one.pods().contains(pod.name())).findFirst();

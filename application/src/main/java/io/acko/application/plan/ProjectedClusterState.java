@@ -48,7 +48,7 @@ public final class ProjectedClusterState {
         case WriteStep.Annotate note when note.isFence() -> {}
         case WriteStep.Scale _,
             WriteStep.RestartPod _,
-            WriteStep.RecordConfigHash _,
+            WriteStep.RecordSettings _,
             WriteStep.PatchPod _,
             WriteStep.Annotate _,
             WriteStep.SetReadinessGate _,
@@ -91,7 +91,7 @@ public final class ProjectedClusterState {
             ServerContainerState.READY,
             /* problem= */ Optional.empty(),
             /* containerRunId= */ Optional.empty(),
-            /* dynamicConfigRunId= */ Optional.empty(),
+            /* appliedSettings= */ Optional.empty(),
             /* reportedMissingData= */ false);
     return new ObservedPod(
         name,

@@ -169,8 +169,15 @@ public enum PersistedKey {
       "acko.io/dynamic-config-run-id",
       "a pod",
       Writer.OPERATOR,
-      "Identifies the run of the server container whose configuration was changed with "
-          + "set-config."),
+      "Identifies the last run of the server container that the operator has seen with the "
+          + "values of acko.io/applied-settings."),
+  APPLIED_SETTINGS(
+      Kind.ANNOTATION,
+      "acko.io/applied-settings",
+      "a pod",
+      Writer.OPERATOR,
+      "Lists the settings of the spec that the operator has changed without a restart. The pod's "
+          + "server gets them at each start."),
   FENCED_VERSION(
       Kind.ANNOTATION,
       "acko.io/fenced-version",
@@ -567,9 +574,15 @@ public enum PersistedKey {
       "/etc/aerospike/aerospike.conf.used",
       "a pod",
       Writer.SERVER_CONTAINER,
-      "Shows that the container has run before. A restarted container then takes the "
-          + "current replication factors from the ConfigMap, because an outdated factor would "
-          + "stall the cluster."),
+      "Shows that the container has run before. A missing data file is then no longer the "
+          + "expected result of a refill."),
+  CONF_HASH(
+      Kind.POD_FILE,
+      "/etc/aerospike/aerospike.conf.hash",
+      "a pod",
+      Writer.INIT_CONTAINER,
+      "The hash of the configuration file that the pod has copied. The server gets the values of "
+          + "acko.io/applied-settings only if they were recorded for this file."),
   JOINED(
       Kind.POD_FILE,
       "/etc/aerospike/joined",

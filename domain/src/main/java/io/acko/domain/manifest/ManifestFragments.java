@@ -64,10 +64,14 @@ public final class ManifestFragments {
     return named(name, type, source);
   }
 
-  /** A downward API volume with one file. */
-  static JsonObject downwardApiVolume(String name, String file, JsonObject fieldRef) {
-    JsonObject item = JsonObject.of("path", file).with("fieldRef", fieldRef);
-    return volume(name, "downwardAPI", JsonObject.of("items", JsonArray.of(item)));
+  /** A downward API volume. */
+  static JsonObject downwardApiVolume(String name, Map<String, JsonObject> fieldRefsByFile) {
+    List<JsonObject> items =
+        new TreeMap<>(fieldRefsByFile)
+            .entrySet().stream()
+                .map(file -> JsonObject.of("path", file.getKey()).with("fieldRef", file.getValue()))
+                .toList();
+    return volume(name, "downwardAPI", JsonObject.of("items", JsonArray.of(items)));
   }
 
   /** A {@code fieldRef} to an annotation of the pod. */

@@ -1,5 +1,6 @@
 package io.acko.domain.manifest;
 
+import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.StartupFiles;
@@ -7,37 +8,36 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The command of the server container. It raises the limit of open files, runs the server and the
- * {@link MigrationAgent}, and writes the cause of a server failure to the termination message.
+ * The command of the server container. It raises the limit of open files, waits for the members if
+ * the pod lacks current records, and updates the configuration file. It then runs the server and
+ * the {@link MigrationAgent}, and writes the cause of a server failure to the termination message.
  * {@link PodProblem} parses that message.
  */
 final class ServerStartScript {
+  /**
+   * The file with the pod's {@link AppliedSettings}. It shares the volume of the migration agent's
+   * file, so that no further volume name and mount path are taken from the user.
+   */
+  static final String SETTINGS_FILE = "applied-settings";
 
   // The kubelet rewrites "$$" and "$(NAME)" in a command, so the script must contain neither.
   private static final String TEXT =
       ShellScript.load(ServerStartScript.class, "start-server.sh")
           .render(
-              Map.of(
-                  "AGENT_VARIABLE",
-                  MigrationAgent.VARIABLE,
-                  "AGENT_STATE_FILE",
-                  MigrationAgent.STATE_FILE,
-                  "JOINED_FILE",
-                  ServerProbes.JOINED_FILE,
-                  "MINIMUM_KEY",
-                  StartupFiles.MIN_CLUSTER_SIZE,
-                  "MEMBERS_KEY",
-                  StartupFiles.MEMBERS,
-                  "REQUIRED_KEY",
-                  StartupFiles.REQUIRED_MEMBERS,
-                  "HAVE_DATA_KEY",
-                  StartupFiles.MEMBERS_HAVE_DATA,
-                  "EMPTIED",
-                  ObservedRefill.EMPTIED,
-                  "DATA_MISSING",
-                  PodProblem.DATA_MISSING,
-                  "NEVER_STARTED",
-                  PodProblem.NEVER_STARTED));
+              Map.ofEntries(
+                  Map.entry("AGENT_VARIABLE", MigrationAgent.VARIABLE),
+                  Map.entry("AGENT_STATE_FILE", MigrationAgent.STATE_FILE),
+                  Map.entry("JOINED_FILE", ServerProbes.JOINED_FILE),
+                  Map.entry("MINIMUM_KEY", StartupFiles.MIN_CLUSTER_SIZE),
+                  Map.entry("MEMBERS_KEY", StartupFiles.MEMBERS),
+                  Map.entry("REQUIRED_KEY", StartupFiles.REQUIRED_MEMBERS),
+                  Map.entry("HAVE_DATA_KEY", StartupFiles.MEMBERS_HAVE_DATA),
+                  Map.entry(
+                      "APPLIED_SETTINGS_FILE", MigrationAgent.DIRECTORY + "/" + SETTINGS_FILE),
+                  Map.entry("FILE_WORD", AppliedSettings.FILE),
+                  Map.entry("EMPTIED", ObservedRefill.EMPTIED),
+                  Map.entry("DATA_MISSING", PodProblem.DATA_MISSING),
+                  Map.entry("NEVER_STARTED", PodProblem.NEVER_STARTED)));
 
   /** The command, with the server and its options as the arguments of the script. */
   static final List<String> COMMAND =

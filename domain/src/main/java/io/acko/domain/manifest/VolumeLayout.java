@@ -19,6 +19,7 @@ import io.acko.domain.spec.VolumeSource;
 import io.acko.domain.state.storage.VolumeInitMarker;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -80,11 +81,16 @@ record VolumeLayout(
     // The kubelet updates a downward API file as soon as the annotation changes.
     if (needsAddresses) {
       JsonObject field = annotationRef(ObjectNames.ADVERTISED_ADDRESSES);
-      volumes.add(downwardApiVolume(ObjectNames.ADVERTISED_VOLUME, "addresses", field));
+      volumes.add(downwardApiVolume(ObjectNames.ADVERTISED_VOLUME, Map.of("addresses", field)));
     }
     volumes.add(
-        annotationVolume(
-            ObjectNames.MIGRATION_HOLD_VOLUME, MigrationAgent.FILE, ObjectNames.MIGRATION_HOLD));
+        downwardApiVolume(
+            ObjectNames.MIGRATION_HOLD_VOLUME,
+            Map.of(
+                MigrationAgent.FILE,
+                annotationField(ObjectNames.MIGRATION_HOLD),
+                ServerStartScript.SETTINGS_FILE,
+                annotationField(ObjectNames.APPLIED_SETTINGS))));
     if (gated) {
       volumes.add(annotationVolume(GATE_VOLUME, "state", ObjectNames.READINESS_GATE_STATE));
     }
@@ -99,8 +105,11 @@ record VolumeLayout(
   }
 
   private static JsonObject annotationVolume(String name, String file, String annotation) {
-    JsonObject field = annotationRef(annotation).with("apiVersion", JsonValue.of("v1"));
-    return downwardApiVolume(name, file, field);
+    return downwardApiVolume(name, Map.of(file, annotationField(annotation)));
+  }
+
+  private static JsonObject annotationField(String annotation) {
+    return annotationRef(annotation).with("apiVersion", JsonValue.of("v1"));
   }
 
   /** The mounts of the user's volumes in the server container. */

@@ -64,11 +64,16 @@ public final class ConfigHash {
   }
 
   /**
-   * Returns the hash from a pod's annotations. If the configuration of the running server was
-   * changed dynamically, the copied file is outdated, and {@code copied} is ignored.
+   * Returns the hash from a pod's annotations. If the pod has {@link AppliedSettings} for the
+   * copied file, the operator has recorded what both amount to, and {@code copied} is ignored.
    */
   public static String of(Function<String, Optional<String>> annotation, String copied) {
-    boolean changed = annotation.apply(ObjectNames.DYNAMIC_CONFIG_RUN_ID).isPresent();
-    return of(annotation.apply(ObjectNames.CONFIG_HASH).orElse(""), changed ? "" : copied);
+    String recorded = annotation.apply(ObjectNames.CONFIG_HASH).orElse("");
+    if (AppliedSettings.of(annotation, copied).isPresent()) {
+      return recorded;
+    }
+    // The operator may have recorded a combined hash, whose file a reboot has replaced since.
+    int end = recorded.indexOf(AND);
+    return of(end < 0 ? recorded : recorded.substring(0, end), copied);
   }
 }

@@ -43,12 +43,6 @@ public record ObservedPod(
     Optional<Instant> creationTime,
     Map<String, String> labels) {
 
-  /**
-   * A special value of {@code dynamicConfigRunId}. It marks a dynamic configuration change that
-   * stays in effect when the container restarts.
-   */
-  public static final String EVERY_RUN = "every";
-
   public ObservedPod {
     labels = Map.copyOf(labels);
   }
@@ -131,7 +125,7 @@ public record ObservedPod(
    *
    * @param problem why a container is waiting or has terminated, such as {@code CrashLoopBackOff}
    * @param containerRunId identifies the current run of the server container; changes on each start
-   * @param dynamicConfigRunId the run in which the configuration was last changed dynamically
+   * @param appliedSettings present if the configuration was changed without a restart
    * @param reportedMissingData whether the server container last ended with {@link
    *     PodProblem#DATA_MISSING}. This stays true after the next run has received the records
    */
@@ -139,7 +133,7 @@ public record ObservedPod(
       ServerContainerState server,
       Optional<PodProblem> problem,
       Optional<String> containerRunId,
-      Optional<String> dynamicConfigRunId,
+      Optional<AppliedSettings> appliedSettings,
       boolean reportedMissingData) {}
 
   /**
@@ -300,7 +294,7 @@ public record ObservedPod(
             state,
             containers.problem(),
             containers.containerRunId(),
-            containers.dynamicConfigRunId(),
+            containers.appliedSettings(),
             containers.reportedMissingData());
     return new ObservedPod(
         name,
@@ -338,12 +332,15 @@ public record ObservedPod(
   }
 
   /**
-   * Returns whether a dynamic configuration change was lost because the server container has
-   * restarted. The server then runs with the configuration file that the pod was created with.
+   * Returns whether the server container has restarted since the operator last saw it with the
+   * pod's {@link AppliedSettings}.
    */
-  public boolean hasLostSettings() {
-    return containers.dynamicConfigRunId().filter(run -> !run.equals(EVERY_RUN)).isPresent()
-        && !containers.dynamicConfigRunId().equals(containers.containerRunId());
+  public boolean hasRestartedSinceItsSettings() {
+    return containers
+        .appliedSettings()
+        .filter(applied -> !applied.settings().isEmpty())
+        .flatMap(applied -> containers.containerRunId().filter(run -> !run.equals(applied.runId())))
+        .isPresent();
   }
 
   /**

@@ -3,8 +3,10 @@ package io.acko.domain.plan;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.api.Provisional;
+import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
@@ -16,7 +18,9 @@ import io.acko.domain.spec.Uid;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** A write to the API server or a command to Aerospike nodes, as part of a plan. */
 @Provisional
@@ -201,16 +205,33 @@ public sealed interface WriteStep {
   }
 
   /**
-   * Annotates a pod with the configuration hash after its Aerospike node has applied a dynamic
-   * change.
+   * Annotates a pod after its Aerospike node has applied a dynamic change.
    *
-   * @param configHash the hash of the new configuration
-   * @param containerRunId the container run that has the change; the next run starts from the old
-   *     file again
+   * @param configHash the hash of the configuration that the pod now has
+   * @param settings all values that the pod's server must get at its next start
+   * @param avoidsRestart whether the pod has the whole change. If false, it has only the settings
+   *     that its restart depends on
    */
-  record RecordConfigHash(
-      String pod, String configHash, String containerRunId, WritePrecondition precondition)
+  record RecordSettings(
+      String pod,
+      String configHash,
+      AppliedSettings settings,
+      boolean avoidsRestart,
+      WritePrecondition precondition)
       implements ApiWrite {
+    /** Returns the annotations to set on the pod. */
+    public Map<String, String> annotations() {
+      return ImmutableSortedMap.copyOf(
+          new TreeMap<>(
+              Map.of(
+                  ObjectNames.CONFIG_HASH,
+                  configHash,
+                  ObjectNames.APPLIED_SETTINGS,
+                  settings.text(),
+                  ObjectNames.DYNAMIC_CONFIG_RUN_ID,
+                  settings.runId())));
+    }
+
     @Override
     public ObjectRef target() {
       return new ObjectRef(ObjectKind.POD, pod);

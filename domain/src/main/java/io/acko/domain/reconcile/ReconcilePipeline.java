@@ -42,6 +42,7 @@ import io.acko.domain.policy.runtime.DynamicConfigPolicy;
 import io.acko.domain.policy.runtime.EvictionCutoffPolicy;
 import io.acko.domain.policy.runtime.MigrationSpeedPolicy;
 import io.acko.domain.policy.runtime.ReplicationFactorPolicy;
+import io.acko.domain.policy.runtime.RestartedServerPolicy;
 import io.acko.domain.policy.safety.CapacityGuardPolicy;
 import io.acko.domain.policy.safety.DataLossGuardPolicy;
 import io.acko.domain.policy.safety.LateWriteFencingPolicy;
@@ -163,6 +164,7 @@ final class ReconcilePipeline {
   /** Lets pods start and keeps drains safe. Nothing blocks this phase (ADR 0060). */
   private static void protect(PlanBuilder plan) {
     plan.addProtective(MinClusterSizePolicy::servers);
+    plan.addProtective(new RestartedServerPolicy());
     plan.addProtective(new CopiedPodPolicy());
     plan.addProtective(new VolumeInitPolicy());
     plan.addProtective(new RefillPolicy());

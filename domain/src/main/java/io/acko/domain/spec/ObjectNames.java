@@ -64,6 +64,9 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   /** Pod annotation: the container run whose configuration was changed dynamically. */
   public static final String DYNAMIC_CONFIG_RUN_ID = PersistedKey.DYNAMIC_CONFIG_RUN_ID.key();
 
+  /** The pod annotation with the settings that the operator has changed without a restart. */
+  public static final String APPLIED_SETTINGS = PersistedKey.APPLIED_SETTINGS.key();
+
   /**
    * An annotation that the operator writes after it has cancelled a disruption, such as a pod
    * restart. A request for that disruption may still be on its way. Writing the annotation changes
@@ -152,8 +155,8 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   public static final String MIGRATION_HOLD = PersistedKey.MIGRATION_HOLD.key();
 
   /**
-   * The volume that exposes {@link #MIGRATION_HOLD}. Only pods with the migration agent have this
-   * volume.
+   * The volume that exposes {@link #MIGRATION_HOLD} and {@link #APPLIED_SETTINGS}. Only pods with
+   * the migration agent have this volume.
    */
   public static final String MIGRATION_HOLD_VOLUME = "aerospike-migrations";
 

@@ -24,6 +24,12 @@ public record StableClusterSnapshot(
     Instant since,
     StorageSnapshot storage,
     List<String> sources) {
+  /**
+   * The cluster key of a snapshot that the operator has reconstructed, because the status had no
+   * history. No cluster has this key.
+   */
+  public static final String NEVER_OBSERVED = "unknown";
+
   /** Creates a snapshot without sources. */
   public StableClusterSnapshot(
       String clusterKey, SortedMap<String, Uid> pods, Instant since, StorageSnapshot storage) {

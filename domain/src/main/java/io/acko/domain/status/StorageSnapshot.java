@@ -20,7 +20,7 @@ public record StorageSnapshot(
     SortedMap<String, String> pvcs) {
 
   /** Replaces the UID of an emptied PVC, which then counts like a PVC that was replaced. */
-  private static final String EMPTIED = "emptied";
+  public static final String EMPTIED = "emptied";
 
   /** Nothing is recorded. */
   public static final StorageSnapshot EMPTY =

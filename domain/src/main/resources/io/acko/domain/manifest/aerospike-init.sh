@@ -37,27 +37,24 @@ done
 
 # A pod that is not listed as a member lacks the current records. Its server must neither form a
 # cluster of its own, nor make up min-cluster-size in place of a member that has them.
-# The server's start script finds out if a listed pod has lost its data files. It then runs this
-# script with the argument "emptied", which only waits for the other members.
+# The server's start script repeats this wait at each start. It runs this script with an argument,
+# which then only waits: "outdated" if the pod is not listed, and "emptied" if it lacks a data file.
 mode=${1:-}
 reaches_cluster() {
-  local members member others=()
+  local members member is_listed='' others=()
   members=$(cat /configmap/__MEMBERS_KEY__ 2>/dev/null) || return 0
-  # If the operator calculates no minimum, an emptied pod only reports its loss.
-  if [[ $mode == emptied && ! (-s /configmap/__HAVE_DATA_KEY__ && -s /configmap/__REQUIRED_KEY__) ]]; then
-    return 0
-  fi
   for member in $members; do
-    if [ "${member%%.*}" != "${POD_NAME:-}" ]; then
-      others+=("$member")
-    elif [ "$mode" != emptied ]; then
-      return 0
-    fi
+    if [ "${member%%.*}" = "${POD_NAME:-}" ]; then is_listed=1; else others+=("$member"); fi
   done
   required=$(cat /configmap/__REQUIRED_KEY__ 2>/dev/null || true)
-  [[ $required == [1-9] ]] || required=1
-  if [ "$mode" = emptied ] && ((required > ${#others[@]})); then required=${#others[@]}; fi
-  if ((required == 0)); then return 0; fi
+  if [ -n "$is_listed" ]; then
+    # If the operator calculates no minimum, an emptied pod only reports its loss.
+    [[ $mode == emptied && -s /configmap/__HAVE_DATA_KEY__ && $required == [1-9] ]] || return 0
+    if ((required > ${#others[@]})); then required=${#others[@]}; fi
+    if ((required == 0)); then return 0; fi
+  elif [[ $required != [1-9] ]]; then
+    required=1
+  fi
   reached=0
   for member in "${others[@]}"; do
     # shellcheck disable=SC2016 # as an argument, the name cannot be taken for a command
@@ -73,7 +70,7 @@ until reaches_cluster; do
   sleep 2
   SECONDS=0
 done
-if [ "$mode" = emptied ]; then exit 0; fi
+if [ -n "$mode" ]; then exit 0; fi
 
 # The kubelet swaps a symlink on updates. Resolve it once, so that file and hash match.
 source_file=$(readlink -f /configmap/aerospike.conf)
@@ -172,6 +169,8 @@ while [[ "$text" =~ $awaited ]]; do
   fi
 done
 printf '%s\n' "$text" > "$target_file"
+# The start script applies only the dynamic settings that were recorded for this file.
+printf '%s\n' "$hash" > "$target_file.hash"
 # The operator reads this from the pod status. A failure here must not block the server.
 printf '%s' "$report" > /dev/termination-log || true
 echo "aerospike-init: wrote $target_file"

@@ -38,28 +38,58 @@ elif [ -n "$missing" ] && is_member && ! was_refilled && true > "$reported"; the
   echo "__DATA_MISSING__ $missing" | tee /dev/termination-log
   exit 0
 fi
-if [ -n "$missing" ]; then
+# The cluster may have recovered without this pod since its init container ran. Its records are then
+# outdated, so it waits for the members like a pod without records.
+if [ -n "$missing" ] || { [ -e /configmap/__MEMBERS_KEY__ ] && ! is_member; }; then
+  reason=outdated
+  if [ -n "$missing" ]; then reason=emptied; fi
   trap 'exit 143' TERM INT
-  bash /configmap/aerospike-init.sh emptied &
+  bash /configmap/aerospike-init.sh "$reason" &
   wait $! || exit
 fi
 
-# A restarted container keeps its file, so two settings are taken from the ConfigMap at each start.
-# An outdated replication factor would stall the cluster, and min-cluster-size follows the members.
-if [ -r /configmap/aerospike.conf ]; then
-  declare -A factors=()
-  minimum=
+# The init container has written the file once, and some settings have changed since then.
+# Both arrays describe the changes. A section is a path, such as namespace/test/storage-engine.
+declare -A new_lines=() # by section
+declare -A replaced=()  # by "SECTION NAME"
+# replace SECTION NAME [VALUE]: without a value, the setting is removed.
+replace() {
+  replaced["$1 $2"]=1
+  if [ -n "${3:-}" ]; then new_lines[$1]+="$2 $3"$'\n'; fi
+}
+
+# The operator records the settings that it has changed without a restart in an annotation.
+take_applied_settings() {
+  local word file copied line valid='^([-_$/A-Za-z0-9]+) ([-a-z0-9]+) ([-_=,.A-Za-z0-9]+)$'
+  read -r copied < "$conf.hash"
+  read -r word file
+  # After a reboot, the init container may have copied a newer file.
+  [[ $word == __FILE_WORD__ && $file == "${copied:-}" ]] || return 0
+  while read -r line; do
+    [[ $line =~ $valid ]] || continue
+    set -- "${BASH_REMATCH[@]:1}"
+    # The log levels "any=info,hb=debug" become one line for each context.
+    if [[ $1 == logging/* ]]; then line=${3//=/ }; set -- "$1" "$2" "${line//,/$'\n'$2 }"; fi
+    replace "$@"
+  done
+}
+take_applied_settings 2>/dev/null < __APPLIED_SETTINGS_FILE__
+
+# Two settings come from the ConfigMap, because they also change while a pod is down. An outdated
+# replication factor would stall the cluster, and min-cluster-size follows the members.
+take_cluster_settings() {
+  local key value section minimum='' current='' required=''
+  local -A factors=()
   while read -r key value _; do
     case $key in
-      namespace) name="namespace $value {"; factors[$name]=2 ;;
-      replication-factor) factors[$name]=$value ;;
+      namespace) section=namespace/$value; factors[$section]=2 ;;
+      replication-factor) factors[$section]=$value ;;
       min-cluster-size) minimum=$value ;;
     esac
-  done < /configmap/aerospike.conf
-  [ -e "$conf.used" ] || factors=()
-  current='' required=''
-  read -r current 2>/dev/null < /configmap/__MINIMUM_KEY__
-  read -r required 2>/dev/null < /configmap/__REQUIRED_KEY__
+  done
+  for section in "${!factors[@]}"; do replace "$section" replication-factor "${factors[$section]}"; done
+  read -r current < /configmap/__MINIMUM_KEY__
+  read -r required < /configmap/__REQUIRED_KEY__
   if [[ $current == [1-9] ]]; then
     minimum=$current
     if ! is_member; then
@@ -70,21 +100,50 @@ if [ -r /configmap/aerospike.conf ]; then
       minimum=1
     fi
   fi
-  # On a full disk, a failed write ends the subshell and the file stays as it is.
-  (while IFS= read -r line; do
-    case $line in
-      'namespace '*) factor=${factors[$line]:-} ;;
-      $'\treplication-factor '*) if [ -n "$factor" ]; then continue; fi ;;
-      $'\tmin-cluster-size '*) continue ;;
-    esac
-    printf '%s\n' "$line" || exit
-    if [[ $line == 'namespace '* && -n $factor ]]; then
-      printf '\treplication-factor %s\n' "$factor" || exit
-    elif [[ $line == 'service {' && -n $minimum ]]; then
-      printf '\tmin-cluster-size %s\n' "$minimum" || exit
+  replace service min-cluster-size "$minimum"
+}
+take_cluster_settings 2>/dev/null < /configmap/aerospike.conf
+
+# print_lines SECTION INDENTATION
+print_lines() {
+  local text=${new_lines[$1]:-}
+  text=${text%$'\n'}
+  [ -z "$text" ] || printf '%s\n' "$2${text//$'\n'/$'\n'$2}"
+}
+# Copies the file with the changes. Fails if a write fails.
+print_changed_file() {
+  local - line words section=. outer=() sinks=0 geo indentation
+  set -f
+  while IFS= read -r line; do
+    # shellcheck disable=SC2206 # split without a here-string, which can need a writable /tmp
+    words=($line)
+    indentation=${line%%[!$'\t']*}$'\t'
+    if [[ $line == *' {' ]]; then
+      outer+=("$section")
+      case $section in
+        .) section=${words[0]} ;;
+        logging) section+=/$sinks; ((sinks += 1)) ;;
+        *) section+=/${words[0]} ;;
+      esac
+      if [[ $section == namespace ]]; then section+=/${words[1]}; fi
+      printf '%s\n' "$line" && print_lines "$section" "$indentation" || return
+      new_lines[$section]=
+    elif [[ ${words[0]:-} == '}' && $section != . ]]; then
+      # This is the only section with dynamic settings that the file may lack.
+      geo=$section/geo2dsphere-within
+      if [ -n "${new_lines[$geo]:-}" ]; then
+        printf '\tgeo2dsphere-within {\n' && print_lines "$geo" $'\t\t' && printf '\t}\n' || return
+      fi
+      section=${outer[-1]}
+      unset 'outer[-1]'
+      printf '%s\n' "$line" || return
+    elif [ -z "${replaced["$section ${words[0]:-}"]:-}" ]; then
+      printf '%s\n' "$line" || return
     fi
-  done) < "$conf" > "$conf.new" && mv "$conf.new" "$conf"
-fi
+  done
+}
+# On a full disk, the file stays as it is.
+print_changed_file < "$conf" > "$conf.new" && mv "$conf.new" "$conf"
 true > "$conf.used"
 
 # After an abort, the cause is too far from the end of the log for the kubelet's fallback.

@@ -18,6 +18,7 @@ import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
@@ -56,7 +57,10 @@ class RecordSurvivalTest {
     assertThat(findsOldFiles(cluster)).as("before its server starts").isEmpty();
 
     cluster.pod(POD).server(ServerContainerState.READY).marked(hash, "run-1");
-    assertThat(findsOldFiles(cluster)).as("after a dynamic change").isEmpty();
+    assertThat(findsOldFiles(cluster)).as("after a dynamic change").contains(true);
+
+    cluster.pod(POD).marked(ConfigHash.of(hash, "copied after a reboot"), "run-1");
+    assertThat(findsOldFiles(cluster)).as("with another file").isEmpty();
   }
 
   @ParameterizedTest

@@ -27,21 +27,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RequiredMembersTest {
   private static final String RUNNING_VALUE = "service/min-cluster-size";
 
-  @ParameterizedTest(name = "{0} of {1} implies {2} of {3}: {4}")
-  @CsvSource({
-    "2,0 1 2,2,0 1 2,true",
-    "2,0 1 2,3,0 1 2,false",
-    "3,0 1 2 3,2,0 1 2,true",
-    "2,0 1 2,2,0 1,false",
-    "2,0 1,2,0 1 2,true"
-  })
-  void requirementImpliesAnotherIfEnoughSharedPodsMustRun(
-      int count, String among, int otherCount, String otherAmong, boolean implies) {
-    RequiredMembers other = new RequiredMembers(pods(otherAmong), otherCount);
-
-    assertThat(new RequiredMembers(pods(among), count).implies(other)).isEqualTo(implies);
-  }
-
   @ParameterizedTest
   @CsvSource({
     "3,RUNNING,false,true",

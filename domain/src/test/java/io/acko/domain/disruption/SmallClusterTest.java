@@ -13,6 +13,7 @@ import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.json.JsonParser;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
@@ -222,11 +223,12 @@ class SmallClusterTest {
   }
 
   @Test
-  void podWithADynamicChangeMayHaveStartedWithTheNewDataFile() {
+  void podMayHaveCopiedTheNewDataFileAfterAReboot() {
     TestCluster cluster =
         running(onPvc(2, 2)).withSpec(edited(onPvc(2, 2), "test.dat", "other.dat"));
     cluster.reconcile();
-    String hash = cluster.observed().pod(POD).orElseThrow().runningHash();
+    String hash =
+        ConfigHash.of(cluster.observed().pod(POD).orElseThrow().runningHash(), "the new file");
 
     cluster.podNames().forEach(pod -> cluster.pod(pod).marked(hash, "earlier").restartContainer());
 

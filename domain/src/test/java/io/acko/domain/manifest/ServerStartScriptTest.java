@@ -12,6 +12,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -33,6 +34,17 @@ class ServerStartScriptTest {
       """;
 
   @TempDir Path directory;
+
+  /** The init script ends with 9 where it would wait. */
+  @BeforeEach
+  void writeFilesOfPod() throws IOException {
+    Files.writeString(directory.resolve("aerospike.conf"), "");
+    Files.writeString(
+        directory.resolve("aerospike-init.sh"),
+        InitContainerScript.TEXT
+            .replace("/configmap/", directory + "/")
+            .replace("sleep 2", "exit 9"));
+  }
 
   @Test
   void reportsCauseOfAbortAndKeepsLogAndExitCode() throws Exception {
@@ -57,7 +69,7 @@ class ServerStartScriptTest {
   }
 
   @Test
-  void restartedContainerTakesOnlyReplicationFactorsFromConfigMap() throws Exception {
+  void eachStartTakesReplicationFactorsButNoOtherNamespaceSettingFromConfigMap() throws Exception {
     String file =
         "namespace a {\n%s\tnsup-period %d\n}\nnamespace b {\n%s}\nnamespace %s {\n\treplication-factor 4\n}\n";
     String three = "\treplication-factor 3\n";
@@ -65,9 +77,6 @@ class ServerStartScriptTest {
     String original = file.formatted("", 1, three, "removed");
     Files.writeString(conf, original);
     Files.writeString(directory.resolve("current.conf"), file.formatted(three, 2, "", "added"));
-
-    start("true").waitFor();
-    assertThat(conf).hasContent(original);
 
     // Every write to /dev/full fails as on a full disk.
     Path rewritten =
@@ -94,8 +103,10 @@ class ServerStartScriptTest {
     start("true").waitFor();
     assertThat(conf).hasContent(file.formatted(2));
 
-    Files.writeString(members, "demo-0-0.demo/3002\n");
-    start("true").waitFor();
+    try (ServerSocket heartbeat = new ServerSocket(0)) {
+      Files.writeString(members, ("127.0.0.1/" + heartbeat.getLocalPort() + "\n").repeat(2));
+      start("true").waitFor();
+    }
     assertThat(conf).as("a pod without the records").hasContent(file.formatted(3));
 
     Files.writeString(members, "demo-0-1.demo/3002\n");
@@ -106,6 +117,85 @@ class ServerStartScriptTest {
     Files.delete(minimum);
     start("true").waitFor();
     assertThat(conf).hasContent("service {\n}\n");
+  }
+
+  @Test
+  void eachStartTakesTheSettingsThatWereAppliedToItsFile() throws Exception {
+    String original =
+        """
+        logging {
+        \tfile /log {
+        \t\tcontext any info
+        \t}
+        \tconsole {
+        \t\tcontext any info
+        \t}
+        }
+        namespace a$b {
+        \tdefault-ttl 1
+        \tset s {
+        \t\tdefault-ttl 2
+        \t}
+        \tstorage-engine device {
+        \t\tfile /data/*
+        \t}
+        }
+        """;
+    Path conf = Files.writeString(directory.resolve("aerospike.conf"), original);
+    Files.writeString(
+        directory.resolve(ServerStartScript.SETTINGS_FILE),
+        """
+        file 5eed
+        logging/1 context any=warning,hb=debug
+        namespace/a$b default-ttl 60
+        namespace/a$b/storage-engine evict-used-pct 60
+        namespace/a$b/storage-engine file /etc/passwd
+        namespace/a$b/geo2dsphere-within max-cells 9
+        """);
+
+    Files.writeString(directory.resolve("aerospike.conf.hash"), "newer\n");
+    start("true").waitFor();
+    assertThat(conf).as("another file").hasContent(original);
+
+    Files.writeString(directory.resolve("aerospike.conf.hash"), "5eed\n");
+    for (int run = 0; run < 2; run++) {
+      start("true").waitFor();
+      assertThat(conf)
+          .hasContent(
+              """
+              logging {
+              \tfile /log {
+              \t\tcontext any info
+              \t}
+              \tconsole {
+              \t\tcontext any warning
+              \t\tcontext hb debug
+              \t}
+              }
+              namespace a$b {
+              \tdefault-ttl 60
+              \tset s {
+              \t\tdefault-ttl 2
+              \t}
+              \tstorage-engine device {
+              \t\tevict-used-pct 60
+              \t\tfile /data/*
+              \t}
+              \tgeo2dsphere-within {
+              \t\tmax-cells 9
+              \t}
+              }
+              """);
+    }
+  }
+
+  @Test
+  void podThatIsNotListedWaitsAtEveryStartAlthoughItHasItsData() throws Exception {
+    assertThat(start("exit 5").waitFor()).isEqualTo(5);
+
+    Files.writeString(directory.resolve(StartupFiles.MEMBERS), "127.0.0.1/1\n");
+
+    assertThat(start("exit 5").waitFor()).isEqualTo(9);
   }
 
   /** {@code StartScriptCasesTest} in the simulation has the cases for each kind of storage. */
@@ -154,18 +244,11 @@ class ServerStartScriptTest {
     assertThat(start("exit 5").waitFor()).isEqualTo(5);
   }
 
-  /**
-   * Makes the pod a member that lacks its data file. The script ends with 9 where it would wait.
-   */
+  /** Makes the pod a member that lacks its data file. */
   private Path loseDataFile() throws IOException {
     Path data = directory.resolve("test.dat");
     Files.writeString(
         directory.resolve("aerospike.conf"), "\t\tdirect-files true\n\t\tfile " + data + "\n");
-    Files.writeString(
-        directory.resolve("aerospike-init.sh"),
-        InitContainerScript.TEXT
-            .replace("/configmap/", directory + "/")
-            .replace("sleep 2", "exit 9"));
     Files.writeString(directory.resolve(StartupFiles.MEMBERS), "demo-0-1.demo/1\n127.0.0.1/1\n");
     Files.writeString(directory.resolve(StartupFiles.MEMBERS_HAVE_DATA), data + "\n");
     Files.writeString(directory.resolve(StartupFiles.REQUIRED_MEMBERS), "1");
@@ -202,11 +285,12 @@ class ServerStartScriptTest {
             .replace("/etc/aerospike", directory.toString())
             .replace("/configmap/aerospike.conf", directory + "/current.conf")
             .replace("/configmap/", directory + "/")
+            .replace(MigrationAgent.DIRECTORY, directory.toString())
             .replace("/dev/termination-log", directory + "/message");
     return new ProcessBuilder(
             "bash",
             "-c",
-            "ulimit -Sn 256; POD_NAME=demo-0-1\n" + script,
+            "ulimit -Sn 256; export POD_NAME=demo-0-1\n" + script,
             "start",
             "bash",
             "-c",

@@ -122,7 +122,7 @@ class PodProblemTest {
                     ServerContainerState.ABSENT,
                     Optional.empty(),
                     none,
-                    none,
+                    Optional.empty(),
                     /* reportedMissingData= */ false))
             .build();
 

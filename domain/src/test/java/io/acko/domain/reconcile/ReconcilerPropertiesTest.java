@@ -169,11 +169,11 @@ class ReconcilerPropertiesTest {
         case WriteStep.SendInfoCommands one ->
             one.nodes()
                 .forEach(node -> one.commands().forEach(command -> send(node.pod(), command)));
-        case WriteStep.RecordConfigHash one -> {
+        case WriteStep.RecordSettings one -> {
           assertThat(readBack)
               .as("pods that reported the new value, of %s", pods)
               .contains(one.pod());
-          cluster.pod(one.pod()).marked(one.configHash(), one.containerRunId());
+          cluster.pod(one.pod()).marked(one.configHash(), one.settings());
           marked.add(one.pod());
           seen.add(Event.HASH_RECORDED);
         }

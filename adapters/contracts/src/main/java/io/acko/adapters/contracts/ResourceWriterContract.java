@@ -8,6 +8,7 @@ import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.PodAdmission;
@@ -579,15 +580,21 @@ public abstract class ResourceWriterContract {
     ClusterResource owner = environment().createCluster();
     String pod = owner.names().pod(0, 0);
 
-    done(
-        writer()
-            .write(
-                owner,
-                new WriteStep.RecordConfigHash(pod, "hash", "containerd://1", pod(owner, pod))));
+    done(writer().write(owner, recordSettings(pod, pod(owner, pod))));
 
     assertThat(annotations(owner, pod))
         .containsEntry(ObjectNames.CONFIG_HASH, "hash")
+        .containsEntry(ObjectNames.APPLIED_SETTINGS, "file old\nservice proto-fd-max 2000\n")
         .containsEntry(ObjectNames.DYNAMIC_CONFIG_RUN_ID, "containerd://1");
+  }
+
+  private static WriteStep.RecordSettings recordSettings(String pod, WritePrecondition seen) {
+    AppliedSettings settings =
+        new AppliedSettings(
+            "old",
+            "containerd://1",
+            List.of(new AppliedSettings.Setting("service", "proto-fd-max", "2000")));
+    return new WriteStep.RecordSettings(pod, "hash", settings, /* avoidsRestart= */ true, seen);
   }
 
   @Test
@@ -633,10 +640,9 @@ public abstract class ResourceWriterContract {
     WritePrecondition another = new WritePrecondition(NONE, seen.version());
     WritePrecondition gone = new WritePrecondition(seen.uid(), new ResourceVersion("1"));
 
-    superseded(writer().write(owner, new WriteStep.RecordConfigHash(pod, "hash", "run", another)));
-    superseded(writer().write(owner, new WriteStep.RecordConfigHash(pod, "hash", "run", gone)));
-    superseded(
-        writer().write(owner, new WriteStep.RecordConfigHash("demo-9-9", "hash", "run", gone)));
+    superseded(writer().write(owner, recordSettings(pod, another)));
+    superseded(writer().write(owner, recordSettings(pod, gone)));
+    superseded(writer().write(owner, recordSettings("demo-9-9", gone)));
 
     assertThat(annotations(owner, pod)).doesNotContainKey(ObjectNames.DYNAMIC_CONFIG_RUN_ID);
   }

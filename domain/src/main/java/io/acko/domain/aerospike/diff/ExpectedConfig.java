@@ -8,6 +8,7 @@ import io.acko.domain.aerospike.parameter.ParameterTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -30,7 +31,7 @@ public final class ExpectedConfig {
   /** How the server prints -1 in an unsigned parameter. */
   private static final String UNSIGNED_MINUS_ONE = "4294967295";
 
-  private record Value(String key, String text, boolean isDefault) {}
+  private record Value(String key, String text, boolean isDefault, boolean isCompared) {}
 
   private final FlattenedConfig config;
   private final ParameterTable table;
@@ -89,7 +90,8 @@ public final class ExpectedConfig {
       boolean isSet = section.indexOf('/') != section.lastIndexOf('/');
       for (Value expected : bySection.getOrDefault(section, isSet ? ofUnlistedSet : List.of())) {
         String actual = running.text(section, expected.key()).orElse(expected.text());
-        if (!signed(actual).equalsIgnoreCase(signed(expected.text()))
+        if (expected.isCompared()
+            && !signed(actual).equalsIgnoreCase(signed(expected.text()))
             && !temporary.contains(expected.key())) {
           differences.add(
               "%s %s in %s, but the spec has %s%s"
@@ -103,6 +105,17 @@ public final class ExpectedConfig {
       }
     }
     return differences;
+  }
+
+  /**
+   * Returns the configured value of a parameter, or else its default. The section and the key are
+   * those of a {@link RunningConfig}. The result is empty if the server computes the value.
+   */
+  public Optional<String> value(String section, String key) {
+    return bySection.getOrDefault(section, List.of()).stream()
+        .filter(value -> value.key().equals(key))
+        .map(Value::text)
+        .findFirst();
   }
 
   private static String signed(String value) {
@@ -123,11 +136,13 @@ public final class ExpectedConfig {
       // The default is not expected in two cases. A server that is newer than every table may have
       // other defaults. And enable-index changes when a client creates the index of a set.
       boolean hasKnownDefault = !table.isOutdated() && !parameter.name().equals("enable-index");
-      if (config.has(key) || hasKnownDefault) {
-        ChangeClassifier.effective(config, key, parameter)
-            .ifPresent(
-                text -> values.add(new Value(prefix + parameter.name(), text, !config.has(key))));
-      }
+      boolean isDefault = !config.has(key);
+      ChangeClassifier.effective(config, key, parameter)
+          .map(
+              text ->
+                  new Value(
+                      prefix + parameter.name(), text, isDefault, !isDefault || hasKnownDefault))
+          .ifPresent(values::add);
     }
     return values;
   }

@@ -8,7 +8,7 @@ import java.util.Optional;
  * while nsup-period is 0. It also rejects a connect-timeout-ms above interval x timeout / 3 (server
  * 8.1.2).
  */
-enum SetConfigOrder {
+public enum SetConfigOrder {
   /** The command relaxes a constraint for later commands. */
   FIRST,
   /** Raises the heartbeat interval or timeout, which allows a higher connect-timeout-ms. */
@@ -22,7 +22,9 @@ enum SetConfigOrder {
   /** The command tightens a constraint, so it must follow the other commands. */
   LAST;
 
-  static SetConfigOrder of(String parameter, Optional<String> before, Optional<String> after) {
+  /** Returns the place of a parameter's change. An absent value stands for the default. */
+  public static SetConfigOrder of(
+      String parameter, Optional<String> before, Optional<String> after) {
     return switch (parameter) {
       case "nsup-period" -> grows(before, after, "0") ? FIRST : LAST;
       case "allow-ttl-without-nsup" -> after.equals(Optional.of("true")) ? FIRST : LAST;

@@ -82,7 +82,7 @@ public final class IneffectiveRestarts {
    */
   private static boolean isOutdatedOnCurrentTemplate(SafetyContext context, ObservedPod pod) {
     return !context.revisions().isCurrent(pod.name())
-        && pod.containers().dynamicConfigRunId().isEmpty()
+        && pod.containers().appliedSettings().isEmpty()
         && revision(context, pod.name()).filter(one -> one.isTemplateOf(pod)).isPresent();
   }
 

@@ -153,8 +153,7 @@ public final class DeferredFactors {
         ConfigUpdate.of(observed.resource(), observed.spec(), rack, outdated);
     for (ObservedPod pod : outdated) {
       ConfigUpdate update = updates.get(pod.name());
-      boolean isReconfigurable =
-          pod.isServerReady() && !pod.hasLostSettings() && desired.hasPodSpecOf(pod);
+      boolean isReconfigurable = pod.isServerReady() && desired.hasPodSpecOf(pod);
       if (!isReconfigurable || update == null || !update.avoidsRestart()) {
         return true;
       }

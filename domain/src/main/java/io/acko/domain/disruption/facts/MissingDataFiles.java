@@ -48,7 +48,7 @@ public final class MissingDataFiles {
     return pod.containers().reportedMissingData()
         && snapshot.pods().containsKey(pod.name())
         && !snapshot.storage().isEmptied(pod.name())
-        && !pod.containers().containerRunId().equals(known);
+        && (known.isEmpty() || !pod.containers().containerRunId().equals(known));
   }
 
   private static boolean hasStarted(ObservedPod pod, ObservedCluster observed) {

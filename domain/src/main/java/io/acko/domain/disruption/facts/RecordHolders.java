@@ -403,11 +403,6 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
   }
 
   private boolean hasAppliedStorage(ObservedPod pod, String namespace) {
-    // After a dynamic change, the pod's hash no longer shows which file the init container copied.
-    // A reboot of the Kubernetes node runs that container again, so the file may be a newer one.
-    if (pod.containers().dynamicConfigRunId().isPresent()) {
-      return false;
-    }
     ObjectNames names = context.observed().names();
     if (PodFailures.hasRevision(pod, appliedSpec(), names)) {
       return true;

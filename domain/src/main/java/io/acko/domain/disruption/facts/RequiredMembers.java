@@ -92,9 +92,9 @@ public record RequiredMembers(List<String> pods, int count) {
   }
 
   /**
-   * Returns the requirement for a cluster whose status has no history. That happens if the status
-   * was lost, or if the cluster was created again on its old PVCs. The ConfigMaps or those PVCs
-   * then show where the records are. A new cluster has no requirement.
+   * Returns the requirement for a cluster whose status has no history. That happens if the cluster
+   * was created again on its old PVCs. Those PVCs, and later the ConfigMaps, then show where the
+   * records may be. A new cluster has no requirement.
    */
   private static Optional<RequiredMembers> withoutHistory(SafetyContext context) {
     ObservedCluster observed = context.observed();
@@ -145,7 +145,7 @@ public record RequiredMembers(List<String> pods, int count) {
   }
 
   /** Reads the requirement from the data of a ConfigMap. */
-  public static Optional<RequiredMembers> inFiles(JsonObject data) {
+  private static Optional<RequiredMembers> inFiles(JsonObject data) {
     return StartupFiles.number(data, StartupFiles.REQUIRED_MEMBERS)
         .flatMap(count -> among(StartupFiles.members(data), count));
   }
@@ -203,12 +203,5 @@ public record RequiredMembers(List<String> pods, int count) {
   /** Returns whether enough of the pods are among these members. */
   public boolean areAmong(List<String> members) {
     return pods.stream().filter(members::contains).count() >= count;
-  }
-
-  /**
-   * Returns whether every set of pods that meets this requirement also meets the other requirement.
-   */
-  public boolean implies(RequiredMembers other) {
-    return count - pods.stream().filter(pod -> !other.pods.contains(pod)).count() >= other.count;
   }
 }

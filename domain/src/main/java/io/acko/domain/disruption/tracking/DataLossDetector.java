@@ -299,11 +299,13 @@ public final class DataLossDetector {
    * Returns whether two groups of holders may have served one after the other, so that the second
    * group lacked the writes of the first. With two pods, for example, either pod reaches the
    * minimum alone. The operator normally records which pod remains. If all holders have stopped
-   * without such a record, it cannot tell which of them served last.
+   * without such a record, it cannot tell which of them served last. That does not apply to the
+   * start of a restored cluster, whose pods were never seen to stop.
    */
   private static boolean mayHaveTakenTurns(RecordHolders holders, int minimum) {
     return 2 * minimum <= holders.pods().size()
         && holders.snapshot().sources().isEmpty()
+        && !holders.snapshot().clusterKey().equals(StableClusterSnapshot.NEVER_OBSERVED)
         && holders.pods().stream().allMatch(holders::hasStopped);
   }
 

@@ -31,10 +31,7 @@ public final class DisruptionStateTracker {
   /** Returns the stored state, updated with what this observation shows. */
   public static PersistedOperatorState update(ObservedCluster observed, Instant time) {
     PersistedOperatorState stored =
-        observed
-            .resource()
-            .status()
-            .operatorState()
+        withHistory(observed, time.truncatedTo(ChronoUnit.MILLIS))
             .withDisruption(
                 state -> state.withSnapshots(one -> MissingDataFiles.track(one, observed)));
     SafetyContext context =
@@ -54,6 +51,17 @@ public final class DisruptionStateTracker {
     return updated
         .withPossibleDataLoss(DataLossDetector.track(context, updated.disruption()))
         .withSizeIncreaseTime(SizeFlapping.track(context, updated));
+  }
+
+  /** Returns the stored state. If its history was lost, the ConfigMaps supply the holders. */
+  private static PersistedOperatorState withHistory(ObservedCluster observed, Instant now) {
+    PersistedOperatorState stored = observed.resource().status().operatorState();
+    if (stored.disruption().lastStable().isPresent() || stored.disruption().holders().isPresent()) {
+      return stored;
+    }
+    return AssumedHolders.inConfigMaps(SafetyContext.of(observed, stored, now))
+        .map(holders -> stored.withDisruption(state -> state.withHolders(holders)))
+        .orElse(stored);
   }
 
   /**

@@ -41,28 +41,49 @@ final class RecoveryTracker {
           .map(state::withHolders)
           .orElse(state);
     }
-    if (clusters.size() == 1 && clusters.getFirst().hasFinishedMigrations()) {
-      FormedCluster cluster = clusters.getFirst();
-      if (holders
-          .map(known -> hasRecovered(cluster, known))
-          .orElseGet(() -> startsHistory(cluster, context))) {
-        return state.withHolders(snapshot(context, cluster.key(), cluster.pods()));
-      }
+    Optional<FormedCluster> settled =
+        clusters.stream()
+            .filter(cluster -> clusters.size() == 1 && cluster.hasFinishedMigrations())
+            .findFirst();
+    if (holders.isEmpty()) {
+      return firstHolders(context, clusters, settled).map(state::withHolders).orElse(state);
     }
-    return holders
-        .flatMap(known -> withJoinedPods(known, clusters))
+    return settled
+        .filter(cluster -> hasRecovered(cluster, holders.get()))
+        .map(cluster -> snapshot(context, cluster.key(), cluster.pods()))
+        .or(() -> withJoinedPods(holders.get(), clusters))
         .map(state::withHolders)
         .orElse(state);
   }
 
   /**
-   * Returns whether to record the first holders of a cluster that has no history. Clients can use a
+   * Returns the first holders of a cluster that has records but no history. Clients can use a
    * cluster that has never been observed stable, for example because one pod stays Pending.
+   *
+   * <p>If the cluster was created again, its old PVCs may have records that the running servers
+   * lack. The history then starts with the pods of all these PVCs, so that the loss is reported.
    */
-  private static boolean startsHistory(FormedCluster cluster, SafetyContext context) {
-    return NamespaceFacts.recordCounts(context).values().stream().anyMatch(count -> count > 0)
-        && RequiredMembers.of(context).stream()
-            .allMatch(required -> required.areAmong(cluster.pods()));
+  private static Optional<StableClusterSnapshot> firstHolders(
+      SafetyContext context, List<FormedCluster> clusters, Optional<FormedCluster> settled) {
+    if (NamespaceFacts.recordCounts(context).values().stream().allMatch(count -> count == 0)) {
+      return Optional.empty();
+    }
+    Optional<RequiredMembers> required = RequiredMembers.of(context);
+    return AssumedHolders.onOlderPvcs(context)
+        .filter(old -> clusters.stream().anyMatch(one -> lacksRecords(one, context, old)))
+        .or(
+            () ->
+                settled
+                    .filter(one -> required.isEmpty() || required.get().areAmong(one.pods()))
+                    .map(one -> snapshot(context, one.key(), one.pods())));
+  }
+
+  private static boolean lacksRecords(
+      FormedCluster cluster, SafetyContext context, StableClusterSnapshot snapshot) {
+    RecordHolders holders = new RecordHolders(context, snapshot);
+    return cluster.isFullyObserved()
+        && holders.storedReplicas().keySet().stream()
+            .anyMatch(name -> holders.couldHoldAllCopies(holders.without(cluster.pods()), name));
   }
 
   /**

@@ -11,6 +11,7 @@ import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.storage.ReplicatedStorage;
+import io.acko.domain.status.DisruptionState;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -53,12 +54,7 @@ final class MembershipFiles {
               && ServerConfig.minClusterSize(context.spec()).isEmpty();
       return withoutRequirement(rack).overlaidBy(isDefault ? JsonObject.EMPTY : size);
     }
-    RequiredMembers required = minimum.required().get();
-    return context
-        .owned(context.names().configMap(rack))
-        .map(configMap -> in(configMap.body().map("data")).without(StartupFiles.MEMBERS_HAVE_DATA))
-        .filter(present -> stillServes(present, required))
-        .orElseGet(() -> size.overlaidBy(requirement(required)))
+    return size.overlaidBy(requirement(minimum.required().get()))
         .overlaidBy(
             requiredPaths(
                 rack,
@@ -86,26 +82,6 @@ final class MembershipFiles {
   }
 
   /**
-   * Returns whether the present entries can stay although the desired ones differ. While one pod
-   * restarts, the other nodes often finish copying its records, and the desired min-cluster-size
-   * falls until the pod is back. Writing each of these changes would cost three writes of every
-   * ConfigMap per restart. The entries therefore stay if they are strict enough and the running
-   * pods satisfy them.
-   */
-  private boolean stillServes(JsonObject present, RequiredMembers desired) {
-    if (context.operatorState().disruption().holders().isEmpty()) {
-      return false;
-    }
-    int size = StartupFiles.number(present, StartupFiles.MIN_CLUSTER_SIZE).orElse(0);
-    return size >= minimum.size()
-        && size <= desired.pods().size() - desired.absent(context.observed()).size()
-        && RequiredMembers.inFiles(present)
-            .filter(
-                published -> published.implies(desired) && published.arePresent(context.observed()))
-            .isPresent();
-  }
-
-  /**
    * Returns the entries for a cluster without a calculated minimum. They have two purposes:
    *
    * <ul>
@@ -116,10 +92,7 @@ final class MembershipFiles {
    */
   private JsonObject withoutRequirement(int rack) {
     List<String> members =
-        context.operatorState().disruption().lastStable().stream()
-            .flatMap(stable -> stable.pods().keySet().stream())
-            .filter(ConfigMapSteps.existingPods(context)::contains)
-            .toList();
+        lastMembers(rack).stream().filter(ConfigMapSteps.existingPods(context)::contains).toList();
     boolean addsPods = !members.containsAll(lastPodOfEachRack());
     JsonObject paths =
         context.names().defaults().protectsStoredRecords()
@@ -130,6 +103,23 @@ final class MembershipFiles {
             ? mayHoldData(members)
             : !paths.isEmpty() && members.containsAll(ConfigMapSteps.existingPods(context));
     return listsMembers ? members(members).overlaidBy(paths) : JsonObject.EMPTY;
+  }
+
+  /**
+   * Returns the members of the last stable cluster. If the status was lost, the ConfigMap still has
+   * them, and keeps them until the cluster is stable again.
+   */
+  private List<String> lastMembers(int rack) {
+    DisruptionState history = context.operatorState().disruption();
+    if (history.lastStable().isPresent()) {
+      return List.copyOf(history.lastStable().get().pods().keySet());
+    }
+    return context
+        .owned(context.names().configMap(rack))
+        .map(configMap -> configMap.body().map("data"))
+        .filter(data -> history.holders().isPresent() && data.has(StartupFiles.MEMBERS_HAVE_DATA))
+        .map(StartupFiles::members)
+        .orElse(List.of());
   }
 
   /** Returns the namespaces that are not caches, and whose records the spec keeps in a restart. */

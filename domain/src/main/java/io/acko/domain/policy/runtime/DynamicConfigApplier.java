@@ -4,6 +4,7 @@ import static io.acko.domain.json.ImmutableSortedMap.mapValues;
 
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;
@@ -35,7 +36,7 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
     }
     Optional<DynamicConfigRollout> earlier = context.operatorState().dynamicConfig();
     if (SetConfigSteps.differing(context, plan.targets()).isEmpty()) {
-      return earlier.isPresent() ? finish() : PolicyResult.of(recordHashes());
+      return earlier.isPresent() ? finish() : PolicyResult.of(recordSettings());
     }
 
     return recordRollout(
@@ -137,44 +138,36 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
    */
   private PolicyResult finish() {
     return new PolicyResult.Apply(
-        recordHashes(),
+        recordSettings(),
         Optional.empty(),
         Optional.of(context.operatorState().withDynamicConfig(Optional.empty())));
   }
 
-  private List<WriteStep> recordHashes() {
-    return plan.targets().values().stream()
-        .filter(Target::avoidsRestart)
-        .<WriteStep>map(
-            target ->
-                new WriteStep.RecordConfigHash(
-                    target.pod().name(),
-                    target.configHash(),
-                    runId(target),
-                    WritePrecondition.of(target.pod())))
-        .toList();
+  private List<WriteStep> recordSettings() {
+    return plan.targets().values().stream().flatMap(target -> record(target).stream()).toList();
   }
 
   /**
-   * Returns the ID of the container run for which the new configuration hash is valid. A container
-   * restart loses dynamic settings, so the hash is normally valid only for the current run.
-   *
-   * <p>A target has no settings if, for example, only the replication factor or {@code
-   * min-cluster-size} changed, because other policies set those two. A restarted container reads
-   * both from the ConfigMap, so it does not lose this change. The result then depends on the pod's
-   * history:
-   *
-   * <ul>
-   *   <li>If the pod has a run ID from an earlier dynamic change, it keeps that ID, because a
-   *       restart may still lose the earlier change.
-   *   <li>Otherwise the result is {@link ObservedPod#EVERY_RUN}: the hash stays valid after a
-   *       container restart.
-   * </ul>
+   * Returns the step that records the new values on the pod, so that they outlast its server; empty
+   * if they are recorded already. A pod that still has to restart keeps its configuration hash.
    */
-  private static String runId(Target target) {
-    ObservedPod.Containers containers = target.pod().containers();
-    String earlier = containers.dynamicConfigRunId().orElse(ObservedPod.EVERY_RUN);
-    return target.settings().isEmpty() ? earlier : containers.containerRunId().orElseThrow();
+  private Optional<WriteStep> record(Target target) {
+    ObservedPod pod = target.pod();
+    if (pod.containers().containerRunId().isEmpty()) {
+      return Optional.empty();
+    }
+    AppliedSettings settings = DynamicSetting.record(context.spec(), pod, target.settings());
+    if (!target.avoidsRestart()
+        && pod.containers().appliedSettings().equals(Optional.of(settings))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new WriteStep.RecordSettings(
+            pod.name(),
+            target.avoidsRestart() ? target.configHash() : pod.revision().configHash(),
+            settings,
+            target.avoidsRestart(),
+            WritePrecondition.of(pod)));
   }
 
   private SortedMap<String, SortedMap<String, String>> readings() {

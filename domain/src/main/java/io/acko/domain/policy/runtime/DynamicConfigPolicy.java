@@ -1,20 +1,24 @@
 package io.acko.domain.policy.runtime;
 
-import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.api.Provisional;
 import io.acko.domain.disruption.facts.AbsentMembers;
-import io.acko.domain.disruption.facts.RevertedLimit;
+import io.acko.domain.disruption.facts.RevertedSetting;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.policy.rollout.PodRepair;
 import io.acko.domain.policy.safety.RoomReduction;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
+import io.acko.domain.state.dynamicconfig.DynamicSetting;
 import io.acko.domain.status.DynamicConfigRollout;
 import io.acko.domain.status.Reason;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,9 +26,10 @@ import java.util.Optional;
  * Applies configuration changes that need no restart with {@code set-config}.
  *
  * <p>It records the current values, sets the new ones, and reads them back, because the server
- * responds {@code ok} to some values that it treats as 0. A pod's configuration hash changes only
- * after the read-back. If any node rejects the change, all nodes are rolled back, and the policy
- * then fails permanently. It starts again whenever the circuit breaker allows an attempt.
+ * responds {@code ok} to some values that it treats as 0. A pod's configuration hash and its {@link
+ * AppliedSettings} change only after the read-back. If any node rejects the change, all nodes are
+ * rolled back, and the policy then fails permanently. It starts again whenever the circuit breaker
+ * allows an attempt.
  */
 @Provisional(only = {"new", "evaluate"})
 public final class DynamicConfigPolicy implements ReconcilePolicy {
@@ -42,7 +47,7 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
       return new DynamicConfigRollback(context, rollout.get()).rollBackSuperseded();
     }
     if (plan.isEmpty()) {
-      return restoreRevertedLimits(context);
+      return restoreRevertedSettings(context);
     }
     Optional<PolicyResult> wait = awaitAbsentPod(context, plan.get());
     if (wait.isPresent()) {
@@ -77,7 +82,7 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
         new Failure.Rejected(
             rejection.get().reason(),
             rejection.get().message()
-                + ". It was not sent again, because these pods are down, do not respond or have lost their dynamic settings: "
+                + ". It was not sent again, because these pods are down or do not respond: "
                 + String.join(", ", unavailablePods(context))));
   }
 
@@ -96,7 +101,7 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
                 context
                     .observed()
                     .pod(name)
-                    .filter(pod -> pod.isServerReady() && !pod.hasLostSettings())
+                    .filter(pod -> pod.isServerReady())
                     .flatMap(_ -> context.observed().node(name).known())
                     .isEmpty())
         .toList();
@@ -129,23 +134,34 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Lowers a limit on the running nodes again, after the user has reverted the edit that raised it.
-   * The policy waits for a stable cluster, because until then the nodes store more than usual and
-   * could exceed the lower limit.
+   * Sets values back on the running nodes, after the user has reverted the edit that changed them
+   * ahead of its restart. Once a node has another value, its pod records the value of the spec.
+   *
+   * <p>The policy waits for a stable cluster, because until then the nodes store more than usual
+   * and could exceed a lower limit.
    */
-  private static PolicyResult restoreRevertedLimits(ReconcileContext context) {
-    List<RevertedLimit> limits = RevertedLimit.toRestore(context.observed(), context.now());
-    if (limits.isEmpty() || !context.isStable()) {
+  private static PolicyResult restoreRevertedSettings(ReconcileContext context) {
+    List<RevertedSetting> reverted = RevertedSetting.of(context.observed());
+    if (reverted.isEmpty() || !context.isStable()) {
       return new PolicyResult.InSync();
     }
-    return PolicyResult.of(
-        limits.stream()
-            .flatMap(
-                limit ->
-                    SetConfigSteps.step(
-                        context, limit.pod(), List.of(new AdminCommand.SetConfig(limit.command())))
-                        .stream())
-            .toList());
+    List<WriteStep> steps = new ArrayList<>();
+    for (RevertedSetting setting : RevertedSetting.toRestore(context.observed(), context.now())) {
+      SetConfigSteps.step(context, setting.pod().name(), setting.specified().commands())
+          .ifPresent(steps::add);
+    }
+    for (ObservedPod pod : context.observed().pods()) {
+      List<DynamicSetting> restored =
+          reverted.stream()
+              .filter(setting -> setting.pod().equals(pod) && !setting.isInEffect())
+              .map(RevertedSetting::specified)
+              .toList();
+      if (!restored.isEmpty()) {
+        String text = DynamicSetting.record(context.spec(), pod, restored).text();
+        steps.add(WriteStep.Annotate.of(pod, ObjectNames.APPLIED_SETTINGS, text));
+      }
+    }
+    return PolicyResult.of(steps);
   }
 
   /**
@@ -184,7 +200,7 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
    * migrations count as temporary only while a member is absent. With all members present, such
    * values come from an earlier spec, so a wait for them to change would never end.
    */
-  private static List<String> withTemporarySettings(ReconcileContext context) {
+  static List<String> withTemporarySettings(ReconcileContext context) {
     int members = context.safety().members().size();
     // A terminating pod begins its hold while its server is still a member.
     boolean hasAbsentMember =

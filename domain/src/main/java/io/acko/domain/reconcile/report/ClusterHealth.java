@@ -2,7 +2,7 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.RecordHolders;
-import io.acko.domain.disruption.facts.RevertedLimit;
+import io.acko.domain.disruption.facts.RevertedSetting;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
@@ -93,7 +93,7 @@ record ClusterHealth(
         NamespaceStatusCalculator.of(observed, observed.status().namespaces());
     boolean changesConfig =
         observed.storedState().dynamicConfig().isPresent()
-            || !RevertedLimit.toRestore(observed, now).isEmpty()
+            || !RevertedSetting.toRestore(observed, now).isEmpty()
             || !configPending(observed, observed.spec(), cache).isEmpty();
     return new ClusterHealth(
         isHibernated(observed) ? 0 : spec.size(),
@@ -179,10 +179,7 @@ record ClusterHealth(
       }
     }
     return observed.pods().stream()
-        .filter(
-            pod ->
-                pod.hasLostSettings()
-                    || !pod.revision().configHash().equals(hashes.getOrDefault(pod.rack(), "")))
+        .filter(pod -> !pod.revision().configHash().equals(hashes.getOrDefault(pod.rack(), "")))
         .map(ObservedPod::name)
         .toList();
   }

@@ -143,7 +143,8 @@ public final class EventFactory {
                       target.name() + ": " + why,
                       "restart/" + seen.uid().text()))
               : Optional.empty();
-      case WriteStep.RecordConfigHash(String pod, var _, var _, var seen) ->
+      case WriteStep.RecordSettings record when !record.avoidsRestart() -> Optional.empty();
+      case WriteStep.RecordSettings(String pod, _, _, _, var seen) ->
           Optional.of(
               ClusterEvent.normal(
                   "DynamicConfigApplied",

@@ -115,10 +115,13 @@ final class IncompleteClusterProblem {
         && node.host().uptime().map(time -> time.compareTo(ServiceState.TIME_TO_JOIN) > 0).is(true);
   }
 
-  /** Returns the pods that wait in their init container for the required members. */
+  /**
+   * Returns the pods that wait for the required members, in their init container or start script.
+   */
   private static List<String> heldBack(ObservedCluster observed, RequiredMembers required) {
     return observed.pods().stream()
-        .filter(pod -> pod.server() == ServerContainerState.ABSENT && !pod.awaitsNode())
+        .filter(pod -> !pod.awaitsNode() && observed.node(pod.name()).known().isEmpty())
+        .filter(pod -> pod.server() == ServerContainerState.ABSENT || pod.isServerStarted())
         .map(ObservedPod::name)
         .filter(pod -> !required.pods().contains(pod))
         .toList();

@@ -1,12 +1,12 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.disruption.facts.RevertedLimit;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
+import io.acko.domain.state.dynamicconfig.DynamicSetting;
 import io.acko.domain.state.topology.AccessAddressResolver;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Disruption;
@@ -137,14 +137,21 @@ final class PodStatusCalculator {
                                 .equals(rollout.desiredHashes().get(pod.name())))
                 .isPresent();
     // The operator may raise a capacity limit for an edit, and set it back when the user reverts
-    // the edit. The entry of that limit is then dropped. Otherwise, if the user later set the
-    // raised value manually, the operator would mistake that for its own change.
-    List<DynamicConfigChange> restored = RevertedLimit.restored(input.inEffect(), pod);
+    // the edit. The entry of that limit is then no longer true.
+    List<DynamicSetting> applied = DynamicSetting.appliedTo(pod);
     return before.stream()
-        .filter(change -> !restored.contains(change))
+        .filter(
+            change ->
+                change.result() == DynamicConfigStatus.PENDING || !wasSetBack(change, applied))
         .filter(change -> completed || change.result() != DynamicConfigStatus.PENDING)
         .map(change -> completed ? change.applied() : change)
         .toList();
+  }
+
+  private static boolean wasSetBack(DynamicConfigChange change, List<DynamicSetting> applied) {
+    return applied.stream()
+        .filter(setting -> setting.path().equals(change.path()))
+        .anyMatch(setting -> !setting.value().equals(change.newValue()));
   }
 
   private static List<DynamicConfigChange> pendingChanges(
@@ -164,7 +171,7 @@ final class PodStatusCalculator {
 
   /** Returns whether the running Aerospike node has values that were changed dynamically. */
   private static boolean hasDynamicChanges(ObservedPod pod) {
-    return pod.containers().dynamicConfigRunId().isPresent() && !pod.hasLostSettings();
+    return pod.containers().appliedSettings().isPresent();
   }
 
   /** Records the restart once the pod has been replaced, and keeps it afterwards. */

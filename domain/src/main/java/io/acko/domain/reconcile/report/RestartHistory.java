@@ -165,10 +165,7 @@ final class RestartHistory {
   private String cause(RestartReason reason) {
     return switch (reason) {
       case IMAGE_CHANGED -> "image";
-      case CONFIG_CHANGED ->
-          changed(
-              Stream.of("aerospikeConfig", "rackConfig"),
-              "a container restart discarded dynamic configuration changes");
+      case CONFIG_CHANGED -> changed(Stream.of("aerospikeConfig", "rackConfig"), reason.text());
       case POD_SPEC_CHANGED ->
           changed(
               // A new image has a restart reason of its own.

@@ -207,6 +207,8 @@ final class ServiceProblems {
       List<ObservedPod> pods =
           observed.pods().stream()
               .filter(pod -> pod.rack() == rack.id() && pod.isServerReady())
+              // The operator is about to send such a server the values that it lacks.
+              .filter(pod -> !pod.hasRestartedSinceItsSettings())
               .toList();
       if (pods.isEmpty()) {
         continue;

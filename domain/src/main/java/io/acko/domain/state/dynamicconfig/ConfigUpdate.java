@@ -110,10 +110,7 @@ public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
 
   /** Returns whether the spec enables dynamic updates and all ready nodes run its configuration. */
   public static boolean hasReachedAllNodes(ClusterSpec spec, ObservedCluster observed) {
-    List<ObservedPod> ready =
-        observed.pods().stream()
-            .filter(pod -> pod.isServerReady() && !pod.hasLostSettings())
-            .toList();
+    List<ObservedPod> ready = observed.pods().stream().filter(pod -> pod.isServerReady()).toList();
     return spec.enableDynamicConfigUpdate()
         && !ready.isEmpty()
         && ready.stream()

@@ -94,7 +94,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
         List<ObservedPod> ready =
             observed.pods().stream()
                 .filter(pod -> set.pods().contains(pod.name()))
-                .filter(pod -> pod.isServerReady() && !pod.hasLostSettings())
+                .filter(pod -> pod.isServerReady())
                 .toList();
         SortedMap<String, ConfigUpdate> updates =
             ConfigUpdate.of(observed.resource(), observed.spec(), rack, ready);

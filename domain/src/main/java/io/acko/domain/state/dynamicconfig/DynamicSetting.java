@@ -1,11 +1,19 @@
 package io.acko.domain.state.dynamicconfig;
 
+import io.acko.domain.aerospike.diff.ExpectedConfig;
 import io.acko.domain.aerospike.diff.LogLevels;
+import io.acko.domain.aerospike.diff.SetConfigOrder;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.GetConfigContext;
 import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.aerospike.info.SetConfigCommand;
+import io.acko.domain.aerospike.parameter.ParameterTable;
+import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AppliedSettings;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ClusterSpec;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,18 +105,118 @@ public record DynamicSetting(
    * have a prefix that set-config omits, such as {@code storage-engine.}.
    */
   public Reading<String> in(InfoFields fields) {
-    if (context instanceof GetConfigContext.LogSink) {
+    if (isLogLevel()) {
       SortedMap<String, String> levels = new TreeMap<>();
       fields.all().forEach(field -> levels.put(field.key(), field.value()));
       return levels.isEmpty()
           ? new Reading.Unknown<>("the response has no log levels")
           : new Reading.Known<>(LogLevels.of(levels).text());
     }
-    return List.of(name, ENGINE + name, name.replaceFirst("^" + GEO + "-", GEO + ".")).stream()
+    return reportedNames().stream()
         .filter(key -> !fields.values(key).isEmpty())
         .findFirst()
         .map(fields::text)
         .orElseGet(() -> new Reading.Unknown<>(name + " is missing"));
+  }
+
+  /** Reads the current value of this setting from what a server has reported. */
+  public Reading<String> in(RunningConfig running) {
+    return Optional.ofNullable(running.sections().get(reportedSection()))
+        .map(this::in)
+        .orElseGet(() -> new Reading.Unknown<>(displayName() + " was not read"));
+  }
+
+  /**
+   * Returns this setting with the value that a configuration gives it; empty if that is unknown.
+   */
+  public Optional<DynamicSetting> withValueOf(ExpectedConfig config) {
+    return reportedNames().stream()
+        .flatMap(key -> config.value(reportedSection(), key).stream())
+        .findFirst()
+        .map(other -> new DynamicSetting(context, commandPrefix, name, other));
+  }
+
+  /** Returns when this setting must be sent to a server, relative to the other settings. */
+  public SetConfigOrder orderFrom(RunningConfig running) {
+    return SetConfigOrder.of(nameInFile(), in(running).known(), Optional.of(value));
+  }
+
+  /** Returns whether this setting holds the log levels of a sink. */
+  public boolean isLogLevel() {
+    return context instanceof GetConfigContext.LogSink;
+  }
+
+  private String reportedSection() {
+    return switch (context) {
+      case GetConfigContext.Service _ -> RunningConfig.SERVICE;
+      case GetConfigContext.Network _ -> RunningConfig.NETWORK;
+      case GetConfigContext.Namespace(String namespace) -> RunningConfig.namespace(namespace);
+      case GetConfigContext.LogSink(int id) -> "logging/" + id;
+    };
+  }
+
+  /** Returns the settings that the operator has recorded on the pod. */
+  public static List<DynamicSetting> appliedTo(ObservedPod pod) {
+    return pod.containers().appliedSettings().stream()
+        .flatMap(applied -> applied.settings().stream())
+        .flatMap(setting -> of(setting).stream())
+        .toList();
+  }
+
+  /**
+   * Returns the pod's applied settings together with these newer ones. The pod's server container
+   * must have run.
+   */
+  public static AppliedSettings record(
+      ClusterSpec spec, ObservedPod pod, List<DynamicSetting> newer) {
+    ParameterTable table = ParameterTable.of(ServerVersion.ofImage(spec.image()));
+    String runId = pod.containers().containerRunId().orElseThrow();
+    return pod.containers()
+        .appliedSettings()
+        // The run ID stays if there are earlier values, because this run may still lack those.
+        .map(
+            old ->
+                old.settings().isEmpty() ? new AppliedSettings(old.file(), runId, List.of()) : old)
+        .orElseGet(() -> new AppliedSettings(pod.runningHash(), runId, List.of()))
+        .with(newer.stream().map(setting -> setting.inFile(table)).toList());
+  }
+
+  /** Returns the line of {@code aerospike.conf} that has the same effect as this setting. */
+  private AppliedSettings.Setting inFile(ParameterTable table) {
+    String subsection =
+        switch (context) {
+          case GetConfigContext.Service _, GetConfigContext.LogSink _ -> "";
+          case GetConfigContext.Network _ -> "/" + name.split("\\.", 2)[0];
+          case GetConfigContext.Namespace _ when name.startsWith(GEO) -> "/" + GEO;
+          case GetConfigContext.Namespace _ ->
+              table.parameter("namespace", name).isPresent() ? "" : "/storage-engine";
+        };
+    return new AppliedSettings.Setting(reportedSection() + subsection, nameInFile(), value);
+  }
+
+  private String nameInFile() {
+    return name.substring(name.indexOf('.') + 1).replace(GEO + "-", "");
+  }
+
+  /** The reverse of {@link #inFile}; empty for a section that has no dynamic settings. */
+  private static Optional<DynamicSetting> of(AppliedSettings.Setting line) {
+    String[] path = line.section().split("/", -1);
+    String second = path.length > 1 ? path[1] : "";
+    String assignment = line.name() + "=" + line.value();
+    String geoPrefix = line.section().endsWith("/" + GEO) && path.length > 2 ? GEO + "-" : "";
+    return switch (path[0]) {
+      case "service" -> parse("set-config:context=service;" + assignment);
+      case "network" -> parse("set-config:context=network;" + second + "." + assignment);
+      case "namespace" ->
+          parse("set-config:context=namespace;namespace=" + second + ";" + geoPrefix + assignment);
+      case "logging" -> parse("log-set:id=" + second + ";" + line.value());
+      default -> Optional.empty();
+    };
+  }
+
+  /** Returns the names that a get-config response may have for this parameter. */
+  public List<String> reportedNames() {
+    return List.of(name, ENGINE + name, name.replaceFirst("^" + GEO + "-", GEO + "."));
   }
 
   /** Returns the commands that set the value, in order. */

@@ -150,7 +150,7 @@ public record DesiredRevision(
     if (hasPodSpecOf(pod) ? runsOtherVersion(pod, image) : !pod.revision().image().equals(image)) {
       return Optional.of(RestartReason.IMAGE_CHANGED);
     }
-    if (!pod.revision().configHash().equals(configHash) || pod.hasLostSettings()) {
+    if (!pod.revision().configHash().equals(configHash)) {
       return Optional.of(RestartReason.CONFIG_CHANGED);
     }
     return hasPodSpecOf(pod) && !waitsWithOtherBlockList(pod)

@@ -389,9 +389,14 @@ public final class PendingPods {
           .orElse("is not scheduled");
     }
     return switch (pod.server()) {
-      case ABSENT -> pod.awaitsAddresses() ? "waits for its access addresses" : initialization(pod);
+      case ABSENT ->
+          pod.awaitsAddresses()
+              ? "waits for its access addresses"
+              : "is initializing" + waitForMembers(pod);
       case ENDED -> "is restarting its server";
-      case RUNNING -> "is starting its server or loading data";
+      case RUNNING ->
+          "is starting its server or loading data"
+              + (observed.node(pod.name()).known().isEmpty() ? waitForMembers(pod) : "");
       case JOINING -> "is joining the cluster or receiving data";
       case READY ->
           pod.waitsForGate()
@@ -573,10 +578,11 @@ public final class PendingPods {
   }
 
   /**
-   * Describes a pod whose server has not started yet. The ConfigMap can list the host names of the
-   * pods that hold records. A pod that is not on that list must first reach one or more of them.
+   * Describes what a pod needs before its server starts; empty if it needs nothing. The ConfigMap
+   * can list the host names of the pods that hold records. A pod that is not on that list must
+   * first reach one or more of them.
    */
-  private String initialization(ObservedPod pod) {
+  private String waitForMembers(ObservedPod pod) {
     boolean mustReachMember =
         observed
             .configMapEntry(pod.rack(), StartupFiles.MEMBERS)
@@ -589,8 +595,8 @@ public final class PendingPods {
             .map(count -> count + " members")
             .orElse("a member");
     return mustReachMember
-        ? "is initializing, and must reach the heartbeat port of " + required + " to start"
-        : "is initializing";
+        ? ", and must reach the heartbeat port of " + required + " to start"
+        : "";
   }
 
   /**

@@ -98,7 +98,11 @@ final class PreflightFixture {
                     new ObservedPod.Network(node, none, none, 3000, Optional.empty(), false, none))
                 .containers(
                     new ObservedPod.Containers(
-                        server, Optional.of(problem), none, none, /* reportedMissingData= */ false))
+                        server,
+                        Optional.of(problem),
+                        none,
+                        Optional.empty(),
+                        /* reportedMissingData= */ false))
                 .build());
     return this;
   }

@@ -12,6 +12,7 @@ import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
@@ -80,9 +81,8 @@ class DynamicConfigPolicyTest {
   }
 
   private void happens(TestCluster cluster, WriteStep step) {
-    if (step
-        instanceof WriteStep.RecordConfigHash(String pod, String hash, String process, var _)) {
-      cluster.pod(pod).marked(hash, process);
+    if (step instanceof WriteStep.RecordSettings record) {
+      cluster.pod(record.pod()).marked(record.configHash(), record.settings());
     }
     if (step instanceof WriteStep.SendInfoCommands(var _, var nodes, var orders)) {
       nodes.forEach(node -> orders.forEach(order -> execute(cluster, node.pod(), order)));
@@ -141,7 +141,10 @@ class DynamicConfigPolicyTest {
     runScenario(cluster, 6);
     assertThat(cluster.podNames())
         .allMatch(pod -> cluster.pod(pod).setting(threads).equals(running));
-    assertThat(ofKind(WriteStep.RecordConfigHash.class)).isEmpty();
+    assertThat(ofKind(WriteStep.RecordSettings.class))
+        .as("each pod records the value once, and still has to restart")
+        .hasSize(running.equals("1") ? 0 : 3)
+        .noneMatch(step -> ((WriteStep.RecordSettings) step).avoidsRestart());
   }
 
   @Test
@@ -165,15 +168,15 @@ class DynamicConfigPolicyTest {
     TestCluster cluster = wanting(world(true));
     runScenario(cluster, 8);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("20000"));
-    assertThat(ofKind(WriteStep.RecordConfigHash.class)).hasSize(3);
+    assertThat(ofKind(WriteStep.RecordSettings.class)).hasSize(3);
     assertThat(ofKind(WriteStep.RestartPod.class)).isEmpty();
     assertThat(cluster.operatorState().dynamicConfig()).isEmpty();
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
     assertThat(cluster.status().condition(ConditionType.DYNAMIC_CONFIG_DEGRADED)).isEmpty();
     assertThat(statuses(cluster)).containsOnly(Optional.of(DynamicConfigStatus.APPLIED));
-    cluster.pod("demo-0-1").restartContainer();
-    cluster.reconcile();
-    assertThat(statuses(cluster).get(1)).as("dynamic settings are lost").isEmpty();
+    assertThat(cluster.observed().pods())
+        .flatMap(pod -> pod.containers().appliedSettings().orElseThrow().settings())
+        .containsOnly(new AppliedSettings.Setting("service", "proto-fd-max", "20000"));
   }
 
   @Test
@@ -292,7 +295,7 @@ class DynamicConfigPolicyTest {
     TestCluster cluster = wanting(world(true));
     refusing.add("demo-0-2");
     runScenario(cluster, 12);
-    assertThat(ofKind(WriteStep.RecordConfigHash.class)).isEmpty();
+    assertThat(ofKind(WriteStep.RecordSettings.class)).isEmpty();
   }
 
   @Test
@@ -469,7 +472,7 @@ class DynamicConfigPolicyTest {
     runScenario(cluster, 2);
     ClusterStatus before = cluster.status();
     runScenario(cluster, 1);
-    assertThat(ofKind(WriteStep.RecordConfigHash.class)).hasSize(3);
+    assertThat(ofKind(WriteStep.RecordSettings.class)).hasSize(3);
     runScenario(cluster.status(before), 3);
     assertThat(cluster.podNames()).allMatch(pod -> cluster.pod(pod).setting(FILES).equals("20000"));
     assertThat(cluster.operatorState().dynamicConfig()).isEmpty();
@@ -486,20 +489,44 @@ class DynamicConfigPolicyTest {
         .noneMatch(
             step ->
                 step instanceof WriteStep.SendInfoCommands
-                    || step instanceof WriteStep.RecordConfigHash);
+                    || step instanceof WriteStep.RecordSettings);
     assertThat(silent.status().phaseReason()).contains("demo-0-1 did not report proto-fd-max");
   }
 
-  /** A restarted container reads the file that its pod was created with. */
   @Test
-  void restartsPodThatLostDynamicSettings() {
+  void restartOfAContainerNeedsNoRestartOfItsPod() {
     TestCluster cluster = wanting(world(true));
     runScenario(cluster, 8);
     cluster.pod("demo-0-1").restartContainer().has(FILES, "15000");
+    cluster.pod("demo-0-1").responses().set("service/proto-fd-max", "15000");
     runScenario(cluster, 4);
-    assertThat(ofKind(WriteStep.RestartPod.class))
-        .extracting(step -> step.target().name())
-        .containsOnly("demo-0-1");
+    assertThat(ofKind(WriteStep.RestartPod.class)).isEmpty();
+    assertThat(cluster.pod("demo-0-1").setting(FILES)).isEqualTo("20000");
+  }
+
+  /** The pods have got 20000 ahead of a restart, and the spec has 15000 again. */
+  @ParameterizedTest(name = "the server has {0}")
+  @CsvSource({"20000, 15000, 20000", "15000, 15000, 15000", "17000, 17000, 15000"})
+  void revertSetsTheValueBackAndThenRecordsThat(String running, String next, String recorded) {
+    TestCluster cluster = world(false);
+    String hash = cluster.observed().pods().getFirst().runningHash();
+    AppliedSettings raised =
+        new AppliedSettings(
+            hash,
+            "run-1",
+            List.of(new AppliedSettings.Setting("service", "proto-fd-max", "20000")));
+    TestCluster.Pod pod = cluster.pod("demo-0-0").marked(hash, raised).has(FILES, running);
+    pod.responses().set("service/proto-fd-max", running);
+
+    runScenario(cluster, 1);
+
+    assertThat(pod.setting(FILES)).isEqualTo(next);
+    assertThat(
+            ofKind(WriteStep.Annotate.class).stream()
+                .map(step -> ((WriteStep.Annotate) step).value())
+                .findFirst()
+                .orElse(raised.text()))
+        .endsWith("proto-fd-max " + recorded + "\n");
   }
 
   @Test
@@ -510,7 +537,7 @@ class DynamicConfigPolicyTest {
     cluster.status(Statuses.applied(cluster.status(), spec.document()));
     cluster.podNames().forEach(pod -> cluster.pod(pod).has(FILES, "15000").has(COPIES, "2"));
     runScenario(cluster.withSpec(live(racks(20_000))), 8);
-    assertThat(ofKind(WriteStep.RecordConfigHash.class))
+    assertThat(ofKind(WriteStep.RecordSettings.class))
         .extracting(step -> step.target().name())
         .allMatch(pod -> pod.startsWith("demo-2-"))
         .isNotEmpty();
@@ -601,7 +628,7 @@ class DynamicConfigPolicyTest {
     }
 
     assertThat(cluster.status().breaker().isClean()).isTrue();
-    assertThat(ofKind(WriteStep.RecordConfigHash.class)).hasSize(3);
+    assertThat(ofKind(WriteStep.RecordSettings.class)).hasSize(3);
   }
 
   @Test
@@ -653,7 +680,7 @@ class DynamicConfigPolicyTest {
                 .overlaidBy(Doc.of("{aerospikeConfig: {service: {migrate-threads: 4}}}"))));
 
     runScenario(cluster, 6);
-    assertThat(ofKind(WriteStep.RecordConfigHash.class)).isEmpty();
+    assertThat(ofKind(WriteStep.RecordSettings.class)).isEmpty();
 
     cluster.reporting(incoming, "4").podNames().forEach(pod -> cluster.pod(pod).has(threads, "1"));
     runScenario(cluster, 10);

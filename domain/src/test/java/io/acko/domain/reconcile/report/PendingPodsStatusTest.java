@@ -92,7 +92,7 @@ class PendingPodsStatusTest {
                     ServerContainerState.ABSENT,
                     Optional.empty(),
                     none,
-                    none,
+                    Optional.empty(),
                     /* reportedMissingData= */ false))
             .build();
     String message = "failed to setup network for sandbox \"" + "ab".repeat(32) + "\": no IP left";

@@ -236,8 +236,10 @@ public final class PlanPrinter {
       case WriteStep.Delete(var target, _, String why) -> "delete " + target + ": " + why;
       case WriteStep.Scale(var target, int from, int replicas, _, String why) ->
           "scale " + target + " from " + from + " to " + replicas + ": " + why;
-      case WriteStep.RecordConfigHash(String pod, _, _, _) ->
-          "record that pod " + pod + " runs with the new configuration";
+      case WriteStep.RecordSettings(String pod, _, _, boolean avoidsRestart, _) ->
+          avoidsRestart
+              ? "record that pod " + pod + " runs with the new configuration"
+              : "record the settings that pod " + pod + " has got ahead of its restart";
       case WriteStep.Annotate(var target, String annotation, String value, _) ->
           "annotate " + target + ": " + annotation + "=" + value;
       case WriteStep.PatchPod patch -> "update the labels and annotations of " + patch.target();

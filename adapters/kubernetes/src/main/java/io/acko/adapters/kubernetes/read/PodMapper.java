@@ -1,6 +1,7 @@
 package io.acko.adapters.kubernetes.read;
 
 import io.acko.domain.json.Timestamps;
+import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.Ipv4;
 import io.acko.domain.observation.ObservedPod;
@@ -115,7 +116,7 @@ public final class PodMapper {
         ContainerStateMapper.of(pod),
         PodProblemMapper.of(pod),
         containerRunId(pod),
-        annotation(pod.getMetadata(), ObjectNames.DYNAMIC_CONFIG_RUN_ID),
+        AppliedSettings.of(name -> annotation(pod.getMetadata(), name), copiedConfigHash(pod)),
         reportedMissingData(pod));
   }
 

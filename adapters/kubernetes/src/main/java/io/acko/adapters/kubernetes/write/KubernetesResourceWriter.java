@@ -68,7 +68,8 @@ public final class KubernetesResourceWriter implements ResourceWriter {
         case WriteStep.Delete(var target, var seen, _) ->
             remove(ApiPath.of(owner.key(), target), seen, deleteOptions(seen));
         case WriteStep.Scale(_, _, int replicas, var seen, _) -> scale(owner, step, replicas, seen);
-        case WriteStep.RecordConfigHash hash -> recordConfigHash(owner, hash);
+        case WriteStep.RecordSettings record ->
+            annotate(owner, record, record.annotations(), record.precondition());
         case WriteStep.Annotate(_, var annotation, var value, var seen) ->
             annotate(owner, step, Map.of(annotation, value), seen);
         case WriteStep.PatchPod(_, var metadata, var seen) ->
@@ -245,18 +246,6 @@ public final class KubernetesResourceWriter implements ResourceWriter {
       ClusterResource owner, WriteStep step, int replicas, WritePrecondition seen) {
     JsonObject spec = JsonObject.of("replicas", JsonValue.of(replicas));
     return merge(owner, step, JsonObject.of("metadata", preconditions(seen)).with("spec", spec));
-  }
-
-  private StepOutcome recordConfigHash(ClusterResource owner, WriteStep.RecordConfigHash hash) {
-    return annotate(
-        owner,
-        hash,
-        Map.of(
-            ObjectNames.CONFIG_HASH,
-            hash.configHash(),
-            ObjectNames.DYNAMIC_CONFIG_RUN_ID,
-            hash.containerRunId()),
-        hash.precondition());
   }
 
   private StepOutcome annotate(

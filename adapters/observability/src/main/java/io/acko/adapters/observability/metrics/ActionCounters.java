@@ -10,6 +10,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterPhase;
+import java.util.function.Predicate;
 
 /** A cluster's counters of reconciles, restarts, configuration updates, deferrals and errors. */
 final class ActionCounters {
@@ -36,9 +37,13 @@ final class ActionCounters {
   void count(ReconcileReport report, ReconcileSummary summary) {
     ClusterKey key = report.key();
     series.count(Metric.RECONCILES, key, 1, summary.outcome().text());
-    series.count(Metric.COLD_RESTARTS, key, done(report, WriteStep.RestartPod.class));
+    series.count(Metric.COLD_RESTARTS, key, done(report, WriteStep.RestartPod.class::isInstance));
     series.count(
-        Metric.DYNAMIC_CONFIG_UPDATES, key, done(report, WriteStep.RecordConfigHash.class));
+        Metric.DYNAMIC_CONFIG_UPDATES,
+        key,
+        done(
+            report,
+            step -> step instanceof WriteStep.RecordSettings record && record.avoidsRestart()));
     if (summary.failure().isPresent()) {
       series.count(Metric.STEP_ERRORS, key, 1, ErrorReasonLabel.of(report).text());
     }
@@ -47,10 +52,10 @@ final class ActionCounters {
     }
   }
 
-  private static double done(ReconcileReport report, Class<? extends WriteStep> type) {
+  private static double done(ReconcileReport report, Predicate<WriteStep> counts) {
     return (double)
         report.steps().stream()
-            .filter(run -> run.outcome() instanceof StepOutcome.Done && type.isInstance(run.step()))
+            .filter(run -> run.outcome() instanceof StepOutcome.Done && counts.test(run.step()))
             .count();
   }
 

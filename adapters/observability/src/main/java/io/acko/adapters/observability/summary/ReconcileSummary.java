@@ -95,7 +95,7 @@ public record ReconcileSummary(
       case WriteStep.Delete _ -> "delete";
       case WriteStep.Scale _ -> "scale";
       case WriteStep.RestartPod _ -> "restart";
-      case WriteStep.RecordConfigHash _ -> "record-config-hash";
+      case WriteStep.RecordSettings _ -> "record-settings";
       case WriteStep.Annotate _, WriteStep.PatchPod _ -> "annotate";
       case WriteStep.SetReadinessGate _ -> "set-readiness-gate";
       case WriteStep.SendInfoCommands _ -> "send-info-commands";

@@ -8,6 +8,7 @@ import io.acko.domain.Clusters;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WritePrecondition;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ActionCountersTest {
+  private static final AppliedSettings SETTINGS = new AppliedSettings("h0", "p1", List.of());
   private static final WritePrecondition SEEN =
       new WritePrecondition(new Uid("u-1"), new ResourceVersion("7"));
   private static final StepOutcome DONE = new StepOutcome.Done(new ResourceVersion("8"));
@@ -62,7 +64,7 @@ class ActionCountersTest {
   void countsDynamicConfigUpdates() throws IOException {
     passed(
         Clusters.KEY,
-        new StepRun(new WriteStep.RecordConfigHash("demo-0-0", "h1", "p1", SEEN), DONE));
+        new StepRun(new WriteStep.RecordSettings("demo-0-0", "h1", SETTINGS, true, SEEN), DONE));
     assertThat(scrape())
         .contains("acko_dynamic_config_updates_total{name=\"demo\",namespace=\"data\"} 1.0");
   }
@@ -89,7 +91,7 @@ class ActionCountersTest {
     long before = scrape().lines().count();
     for (int i = 0; i < 100; i++) {
       ClusterKey key = new ClusterKey("data", "c-" + i);
-      passed(key, new StepRun(new WriteStep.RecordConfigHash("p", "h1", "p1", SEEN), DONE));
+      passed(key, new StepRun(new WriteStep.RecordSettings("p", "h1", SETTINGS, true, SEEN), DONE));
       listener.onRemoved(key);
     }
     assertThat(scrape().lines().count()).isEqualTo(before);

@@ -11,6 +11,7 @@ import io.acko.adapters.simulation.kubernetes.PodFiles;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.MigrationAgent;
+import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 import java.util.Optional;
@@ -25,21 +26,22 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
   private static final Pattern VERSION = Pattern.compile("[0-9]+\\.[0-9]+\\.[0-9]+\\.[0-9]+");
   private static final int SERVICE_PORT = 3000;
 
-  /** Returns {@code aerospike.conf} as the init container and the start script write it. */
-  Optional<String> conf() {
+  /**
+   * Returns {@code aerospike.conf} as the init container and the start script write it.
+   *
+   * @param configMap the copy of the ConfigMap that the start script reads
+   * @param appliedSettings the pod's file with the settings that the operator has applied
+   */
+  Optional<String> conf(JsonObject configMap, String appliedSettings) {
     PodConf scripts = filling();
-    return PodFiles.of(store, pod)
+    JsonObject copied = PodFiles.of(store, pod);
+    return copied
         .text("aerospike.conf")
         .map(scripts::filledIn)
         .map(
             text ->
-                hasMigrationAgent() && pod.pod().lastTermination().isPresent()
-                    ? PodConf.withFactors(text, PodFiles.inConfigMap(store, pod))
-                    : text)
-        .map(
-            text ->
                 hasMigrationAgent()
-                    ? scripts.withMinClusterSize(text, PodFiles.inConfigMap(store, pod))
+                    ? scripts.atStart(text, ConfigHash.in(copied), configMap, appliedSettings)
                     : text);
   }
 

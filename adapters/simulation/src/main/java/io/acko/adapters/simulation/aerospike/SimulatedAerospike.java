@@ -188,11 +188,11 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   /** Returns a file or device that the start script requires and does not find. */
   private Optional<String> missingPath(StoredObject pod) {
     ServerPodSpec spec = new ServerPodSpec(store, pod);
-    return PodFiles.inConfigMap(store, pod).text(StartupFiles.MEMBERS_HAVE_DATA).stream()
+    return mountedConfigMap(pod).text(StartupFiles.MEMBERS_HAVE_DATA).stream()
         .flatMap(String::lines)
         .filter(path -> path.startsWith("/") && spec.hasMigrationAgent())
         .filter(path -> !mesh.hasHeader(spec.mounts().volume(path), path))
-        .filter(path -> spec.conf().orElse("").contains(" " + path + "\n"))
+        .filter(path -> conf(pod).orElse("").contains(" " + path + "\n"))
         .findFirst();
   }
 
@@ -203,12 +203,26 @@ public final class SimulatedAerospike implements StoreChange.Listener {
             && pod.pod().refillReport().equals(Optional.of(ObservedRefill.EMPTIED));
     return missingPath(pod)
         .filter(_ -> !pod.pod().reportedMissingData() && !wasRefilled)
-        .filter(_ -> isMember(pod, PodFiles.inConfigMap(store, pod)))
+        .filter(_ -> isMember(pod, mountedConfigMap(pod)))
         .map(path -> new ContainerExit(0, PodProblem.DATA_MISSING + " " + path));
   }
 
   private ServerConf.ParseResult parseConf(StoredObject pod) {
-    return ServerConf.open(new ServerPodSpec(store, pod).conf(), machine(pod));
+    return ServerConf.open(conf(pod), machine(pod));
+  }
+
+  /** Returns the {@code aerospike.conf} with which the pod's server would start now. */
+  public Optional<String> conf(StoredObject pod) {
+    return new ServerPodSpec(store, pod).conf(mountedConfigMap(pod), files.appliedSettings(pod));
+  }
+
+  private JsonObject mountedConfigMap(StoredObject pod) {
+    return files.atServerStart(pod, PodFiles.inConfigMap(store, pod));
+  }
+
+  /** Returns false for a pod from the Go operator, whose container runs the server directly. */
+  public boolean hasStartScript(StoredObject pod) {
+    return new ServerPodSpec(store, pod).hasMigrationAgent();
   }
 
   private HostEnvironment machine(StoredObject pod) {
@@ -301,13 +315,18 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     }
   }
 
-  /** Starts the server. If the pod lacks its data, it first waits for enough members. */
+  /**
+   * Starts the server. If the pod lacks its data or is not a member, it first waits for enough
+   * members.
+   */
   private void runStartScript(StoredObject pod) {
     String uid = pod.uid().text();
-    JsonObject configMap = PodFiles.inConfigMap(store, pod);
-    if (missingPath(pod).isEmpty()
-        || !configMap.has(StartupFiles.REQUIRED_MEMBERS)
-        || reachesMembers(pod, configMap)) {
+    JsonObject configMap = mountedConfigMap(pod);
+    boolean waits =
+        isMember(pod, configMap)
+            ? configMap.has(StartupFiles.REQUIRED_MEMBERS) && missingPath(pod).isPresent()
+            : hasStartScript(pod);
+    if (!waits || reachesMembers(pod, configMap)) {
       waiting.remove(uid);
       start(pod);
       return;

@@ -7,8 +7,11 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -38,6 +41,13 @@ public final class ProjectedFiles implements StoreChange.Listener {
   private final Map<String, NavigableMap<Instant, Optional<String>>> holdAnnotations =
       new TreeMap<>();
 
+  /** The history of each pod's applied settings, with the same keys. */
+  private final Map<String, NavigableMap<Instant, Optional<String>>> settingsAnnotations =
+      new TreeMap<>();
+
+  /** When the pod's init containers last ran, by pod UID. Its files were current then. */
+  private final Map<String, Instant> initializations = new TreeMap<>();
+
   public ProjectedFiles(SimulationEngine engine) {
     this.engine = engine;
   }
@@ -54,7 +64,37 @@ public final class ProjectedFiles implements StoreChange.Listener {
       history.put(
           history.isEmpty() ? engine.now() : engine.now().plus(ANNOTATION_DELAY),
           object.annotation(ObjectNames.MIGRATION_HOLD));
+      settingsAnnotations
+          .computeIfAbsent(object.uid().text(), _ -> new TreeMap<>())
+          .put(
+              engine.now().plus(ANNOTATION_DELAY), object.annotation(ObjectNames.APPLIED_SETTINGS));
+      PodState before = change.before().pod();
+      if (before.configFiles().isEmpty() || before.nodeUnreachable()) {
+        initializations.put(object.uid().text(), engine.now());
+      }
     }
+  }
+
+  /**
+   * Returns the data of the ConfigMap as the start script of the pod's server reads it now. In a
+   * container that has restarted, that copy can be as old as {@link #SYNC_PERIOD}.
+   *
+   * @param current the present data of the ConfigMap
+   */
+  public JsonObject atServerStart(StoredObject pod, JsonObject current) {
+    Instant initialized = initializations.get(pod.uid().text());
+    if (initialized == null || pod.pod().configFiles().isEmpty()) {
+      return current;
+    }
+    Instant synced = Collections.max(List.of(initialized, lastSync(pod, engine.now())));
+    return configMapAt(pod, synced).orElse(current);
+  }
+
+  /** Returns the content of the pod's file with the settings that the operator has applied. */
+  public String appliedSettings(StoredObject pod) {
+    return valueAt(settingsAnnotations.get(pod.uid().text()), engine.now())
+        .flatMap(annotation -> annotation)
+        .orElse("");
   }
 
   /**
@@ -81,17 +121,22 @@ public final class ProjectedFiles implements StoreChange.Listener {
 
   /** Returns an entry as it was at the pod's last sync, even if it has been removed since. */
   Optional<String> configMapEntry(StoredObject pod, String key, Instant time) {
-    var history = holdAnnotations.get(pod.uid().text());
-    if (history == null) {
-      return Optional.empty();
-    }
-    long sinceMountMillis = Duration.between(history.firstKey(), time).toMillis();
-    Instant synced = time.minusMillis(sinceMountMillis % SYNC_PERIOD.toMillis());
+    return holdAnnotations.containsKey(pod.uid().text())
+        ? configMapAt(pod, lastSync(pod, time)).flatMap(data -> data.text(key))
+        : Optional.empty();
+  }
+
+  private Instant lastSync(StoredObject pod, Instant time) {
+    Instant mounted = Objects.requireNonNull(holdAnnotations.get(pod.uid().text())).firstKey();
+    return time.minusMillis(Duration.between(mounted, time).toMillis() % SYNC_PERIOD.toMillis());
+  }
+
+  private Optional<JsonObject> configMapAt(StoredObject pod, Instant time) {
     return pod.spec().list("volumes").maps().stream()
         .flatMap(volume -> volume.text("configMap", "name").stream())
         .map(name -> pod.key().sibling(ObjectKind.CONFIG_MAP.kind(), name))
-        .flatMap(configMap -> valueAt(configMaps.get(configMap.toString()), synced).stream())
-        .flatMap(data -> data.text(key).stream())
+        .flatMap(configMap -> valueAt(configMaps.get(configMap.toString()), time).stream())
+        .filter(data -> data.has("aerospike.conf"))
         .findFirst();
   }
 

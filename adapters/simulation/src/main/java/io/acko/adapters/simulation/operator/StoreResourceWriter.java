@@ -33,6 +33,7 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -68,7 +69,7 @@ final class StoreResourceWriter implements ResourceWriter {
               WriteResponseMapper.of(
                   ApiRequest.Verb.WRITE, key, rescale(key, replicas, precondition)),
               superseded(key));
-      case WriteStep.RecordConfigHash mark ->
+      case WriteStep.RecordSettings mark ->
           ifNotFound(
               WriteResponseMapper.of(ApiRequest.Verb.WRITE, key, mark(key, mark)), superseded(key));
       case WriteStep.Annotate annotate ->
@@ -176,7 +177,7 @@ final class StoreResourceWriter implements ResourceWriter {
             written.with("spec", written.map("spec").with("replicas", JsonValue.of(replicas))));
   }
 
-  private WriteResponse mark(ObjectKey key, WriteStep.RecordConfigHash mark) {
+  private WriteResponse mark(ObjectKey key, WriteStep.RecordSettings mark) {
     return edit(key, mark.precondition(), written -> marked(written, mark));
   }
 
@@ -229,9 +230,12 @@ final class StoreResourceWriter implements ResourceWriter {
     return result;
   }
 
-  private static JsonObject marked(JsonObject pod, WriteStep.RecordConfigHash mark) {
-    JsonObject hashed = annotated(pod, ObjectNames.CONFIG_HASH, mark.configHash());
-    return annotated(hashed, ObjectNames.DYNAMIC_CONFIG_RUN_ID, mark.containerRunId());
+  private static JsonObject marked(JsonObject pod, WriteStep.RecordSettings mark) {
+    JsonObject marked = pod;
+    for (Map.Entry<String, String> annotation : mark.annotations().entrySet()) {
+      marked = annotated(marked, annotation.getKey(), annotation.getValue());
+    }
+    return marked;
   }
 
   private static JsonObject annotated(JsonObject object, String name, String value) {

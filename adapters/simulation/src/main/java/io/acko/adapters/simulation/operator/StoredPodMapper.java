@@ -6,6 +6,7 @@ import io.acko.adapters.simulation.kubernetes.RefillContainer;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedRefill;
@@ -67,7 +68,7 @@ final class StoredPodMapper {
                 .or(() -> problem(pod)),
             // The simulator gives each run a new IP, so the IP identifies the run.
             nonEmpty(state.address()),
-            pod.annotation(ObjectNames.DYNAMIC_CONFIG_RUN_ID),
+            AppliedSettings.of(pod::annotation, state.configFilesHash()),
             state.reportedMissingData()),
         new ObservedPod.Readiness(
             state.ready(),

@@ -87,7 +87,7 @@ public final class ForcedRetryOracle implements Oracle {
 
   private static boolean isUp(ObservedCluster observed) {
     return observed.pods().stream()
-            .filter(pod -> pod.isServerReady() && !pod.hasLostSettings())
+            .filter(pod -> pod.isServerReady())
             .filter(pod -> observed.node(pod.name()).known().isPresent())
             .count()
         >= Math.max(observed.pods().size(), observed.spec().size());

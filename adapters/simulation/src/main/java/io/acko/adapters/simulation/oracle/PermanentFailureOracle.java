@@ -211,7 +211,7 @@ public final class PermanentFailureOracle implements Oracle {
           };
       case WriteStep.PatchPod _,
           WriteStep.PatchMetadata _,
-          WriteStep.RecordConfigHash _,
+          WriteStep.RecordSettings _,
           WriteStep.Annotate _,
           WriteStep.SetReadinessGate _,
           WriteStep.SendInfoCommands _ ->

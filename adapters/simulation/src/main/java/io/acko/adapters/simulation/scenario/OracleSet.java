@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.oracle.ApiBudgetOracle;
+import io.acko.adapters.simulation.oracle.AppliedSettingsOracle;
 import io.acko.adapters.simulation.oracle.AvailabilityOracle;
 import io.acko.adapters.simulation.oracle.BreakerExitOracle;
 import io.acko.adapters.simulation.oracle.ConfirmationOracle;
@@ -141,6 +142,7 @@ public final class OracleSet {
         new OneDisruptionOracle(store, env.aerospike(), violations),
         new AvailabilityOracle(store, env.aerospike(), delayedWrite, exemptions, violations),
         new NeedlessOutageOracle(engine, env.aerospike().mesh(), holders, violations),
+        new AppliedSettingsOracle(engine, store, env.aerospike(), holders, violations),
         writeBudget,
         new ApiBudgetOracle(
             engine, env.operator().clock(), env.kubernetes(), delayedWrite, views, violations),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.api.Pod;
 import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -12,6 +13,7 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Problem;
 import java.time.Duration;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -161,6 +164,107 @@ class IncompleteClusterTest {
     delayed.remove(THIRD);
     assertRefusesService();
     assertRecoversUnharmed();
+  }
+
+  /**
+   * The cluster recovers without the first pod, and two more pods stop while the operator is
+   * stopped. The first pod and the two remaining ones lack some records.
+   */
+  @ParameterizedTest(name = "only its container restarts: {0}")
+  @ValueSource(booleans = {false, true})
+  void outdatedPodDoesNotMakeUpTheMinimum(boolean restartsContainer) {
+    start(5);
+    if (restartsContainer) {
+      crash(FIRST, A_WHILE.multipliedBy(2));
+    } else {
+      stop(FIRST);
+    }
+    cluster.advance(A_WHILE.plusMinutes(1)).stopOperator();
+    stop(SECOND, THIRD);
+
+    delayed.remove(FIRST);
+    cluster.advance(A_WHILE.multipliedBy(2));
+
+    assertThat(serving()).isZero();
+    cluster.startOperator();
+    assertRefusesService();
+    assertThat(problem(INCOMPLETE).orElseThrow().message()).endsWith("do not start: " + FIRST);
+    assertRecoversUnharmed();
+  }
+
+  /** With {@code OrderedReady}, the cluster has no minimum, and the first pod serves alone. */
+  @Test
+  void recreatedClusterWithoutAMinimumReportsOverwrittenRecords() {
+    cluster.spec().retainPvcs(true).podManagement("OrderedReady");
+    start(3);
+    env.user().deleteCluster();
+    cluster.await(() -> env.user().isGone() && cluster.pods().isEmpty());
+    delayed.add(SECOND);
+
+    env.user().applySpec();
+    cluster.await(() -> serving() == 1).advance(Duration.ofMinutes(1));
+    delayed.clear();
+    cluster.awaitReady();
+
+    assertThat(problem(OVERWRITTEN)).isPresent();
+  }
+
+  @Test
+  void emptyVolumeOfARestoredClusterDoesNotMakeUpTheMinimum() {
+    restore(3, THIRD);
+    delayed.remove(FIRST);
+
+    assertRefusesService();
+    assertThat(problem(INCOMPLETE).orElseThrow().message()).contains("data file", THIRD, SECOND);
+    assertRecoversUnharmed();
+    assertThat(problem("RecordsMayBeLost")).isEmpty();
+  }
+
+  @Test
+  void restoredClusterWithEmptyVolumesReportsTheLossAndWaitsUntilTheyAreGivenUp() {
+    restore(3, FIRST, SECOND, THIRD);
+
+    assertRefusesService();
+    assertThat(problem("RecordsMayBeLost")).isPresent();
+    assertThat(problem(INCOMPLETE).orElseThrow().action()).contains("delete the PVCs and the pods");
+
+    List.of(FIRST, SECOND, THIRD).forEach(this::replaceWithPvc);
+    cluster.awaitReady();
+    assertThat(problem("RecordsMayBeLost")).isPresent();
+  }
+
+  @ParameterizedTest(name = "{0} pods")
+  @ValueSource(ints = {2, 3})
+  void restoredClusterWithAllVolumesReportsNothing(int size) {
+    restore(size);
+
+    assertRecoversUnharmed();
+    assertThat(cluster.status().operatorState().possibleDataLoss()).isEmpty();
+  }
+
+  @ParameterizedTest(name = "{0} volumes are empty")
+  @ValueSource(ints = {0, 1, 2})
+  void clusterThatWasRestoredInHibernationReportsOnlyARealLoss(int empty) {
+    start(3);
+    cluster.edit(spec -> spec.hibernated(true)).awaitPhase(ClusterPhase.HIBERNATED).stopOperator();
+    env.user().wipeStatus();
+    Stream.of(FIRST, SECOND).limit(empty).forEach(this::emptyDisk);
+    cluster.startOperator().advance(A_WHILE);
+
+    cluster.edit(spec -> spec.hibernated(false)).awaitReady();
+
+    assertThat(problem("RecordsMayBeLost").isPresent()).isEqualTo(empty == 2);
+    assertThat(problem(OVERWRITTEN)).isEmpty();
+  }
+
+  /** Leaves the objects of a stopped cluster without a status. Only the emptied pods start. */
+  private void restore(int size, String... emptied) {
+    start(size);
+    cluster.stopOperator();
+    stop(cluster.pods().stream().map(Pod::name).toArray(String[]::new));
+    env.user().wipeStatus();
+    List.of(emptied).forEach(this::emptyDisk);
+    cluster.startOperator().advance(Duration.ofSeconds(10));
   }
 
   @Test

@@ -14,16 +14,13 @@ import io.acko.adapters.simulation.kubernetes.PodBehavior;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.oracle.FittingChangeOracle;
 import io.acko.domain.aerospike.info.MigrationRequest;
-import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.MigrationAgent;
-import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -496,27 +493,9 @@ class MigrationHoldScenarioTest {
         .env()
         .kubernetes()
         .store()
-        .mutate((key, object) -> key.kind().equals(Kinds.POD) ? withoutAgent(object) : object);
-  }
-
-  private static JsonObject withoutAgent(JsonObject pod) {
-    List<JsonObject> containers =
-        pod.map("spec")
-            .objects("containers")
-            .map(container -> without(container, "env", MigrationAgent.VARIABLE))
-            .map(container -> without(container, "volumeMounts", ObjectNames.MIGRATION_HOLD_VOLUME))
-            .toList();
-    return pod.with("spec", pod.map("spec").with("containers", JsonArray.of(containers)));
-  }
-
-  private static JsonObject without(JsonObject container, String list, String name) {
-    return container.with(
-        list,
-        JsonArray.of(
-            container
-                .objects(list)
-                .filter(one -> !one.text("name").equals(Optional.of(name)))
-                .toList()));
+        .mutate(
+            (key, object) ->
+                key.kind().equals(Kinds.POD) ? OlderPods.withoutScripts(object) : object);
   }
 
   private void startFilledTo(int percentFull) {

@@ -2,14 +2,19 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.aerospike.conf.PodConf;
+import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.PodFiles;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.Doc;
+import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.PodProblem;
+import io.acko.domain.spec.ObjectNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +22,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -28,9 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Runs the server's start script and the simulator's model of it on the same cases. In each case,
- * all pods of a cluster stop while the operator is stopped, and one pod returns. Both get the
- * ConfigMap that the operator has written for that cluster.
+ * Runs the server's start script and the simulator's model of it on the same cases. Both get the
+ * ConfigMap and the annotations that the operator has written for a simulated cluster.
  */
 @Tag("full")
 @EnabledOnOs(OS.LINUX)
@@ -47,6 +50,7 @@ class StartScriptCasesTest {
   /** What the script did. It reports a path exactly if it waits. */
   private record Outcome(Optional<String> report, boolean startsServer) {}
 
+  /** All pods of a cluster stop while the operator is stopped, and one pod returns. */
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',
@@ -86,6 +90,101 @@ class StartScriptCasesTest {
 
     assertThat(runScript(Optional.ofNullable(emptied))).as("script: " + name).isEqualTo(expected);
     assertThat(runModel(Optional.ofNullable(emptied))).as("model: " + name).isEqualTo(expected);
+  }
+
+  /**
+   * The spec is edited, and the pod's server then crashes while the operator is stopped. The last
+   * column has a line that the file must have afterwards, or must not have if it starts with "no".
+   */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # case           | dynamic | section   | edit                                   | line
+          service          | true    | config    | service: {proto-fd-max: 20000}         | proto-fd-max 20000
+          network          | true    | config    | network: {heartbeat: {interval: 200}}  | interval 200
+          log level        | true    | config    | logging: [{name: console, context: [any info, hb debug]}] | context hb debug
+          namespace        | true    | namespace | nsup-period: 60, default-ttl: 3600     | default-ttl 3600
+          new section      | true    | namespace | geo2dsphere-within: {max-cells: 20}    | max-cells 20
+          storage engine   | true    | engine    | evict-used-pct: 60                     | evict-used-pct 60
+          factor           | true    | namespace | replication-factor: 3                  | replication-factor 3
+          raised limit     | false   | engine    | stop-writes-used-pct: 80               | stop-writes-used-pct 80
+          lowered limit    | false   | engine    | stop-writes-used-pct: 60               | no stop-writes-used-pct 60
+          static setting   | true    | engine    | filesize: 2147483648                   | no filesize 2147483648
+          """)
+  void scriptAndModelAgreeOnSettings(
+      String name, boolean dynamic, String section, String edit, String line) throws Exception {
+    JsonObject spec =
+        spec(namespace("test", "/v/one/a"), "")
+            .overlaidBy(Doc.of("{enableDynamicConfigUpdate: %b}".formatted(dynamic)));
+    cluster.spec().override(spec);
+    cluster.start();
+    JsonObject copied = PodFiles.of(cluster.env().kubernetes().store(), pod());
+    // The other pods do not return from a restart, so the operator never restarts this one.
+    cluster.env().kubernetes().setReachabilityCheck(pod -> pod.isPreflightPod());
+    cluster.edit(it -> it.override(edited(spec, section, Doc.of("{" + edit + "}"))));
+    cluster.advance(Duration.ofMinutes(2)).stopOperator();
+
+    String inModel = cluster.env().aerospike().conf(pod()).orElseThrow();
+    write("/etc/aerospike/aerospike.conf", initialFile(copied));
+    write("/etc/aerospike/aerospike.conf.hash", ConfigHash.in(copied) + "\n");
+    write(
+        ObjectNames.MIGRATION_HOLD_DIRECTORY + "/applied-settings",
+        pod().annotation(ObjectNames.APPLIED_SETTINGS).orElse(""));
+    write("/v/one/a", "header");
+    assertThat(container().start().waitFor()).isEqualTo(SERVER_RAN);
+
+    String byScript = Files.readString(directory.resolve("etc/aerospike/aerospike.conf"));
+    assertThat(byScript.replace(directory.toString(), "")).isEqualTo(inModel);
+    assertThat(inModel.contains("\t" + line.replace("no ", "") + "\n"))
+        .isEqualTo(!line.startsWith("no "));
+  }
+
+  private static JsonObject edited(JsonObject spec, String section, JsonObject edit) {
+    JsonObject config = spec.map("aerospikeConfig");
+    JsonObject namespace = config.list("namespaces").maps().getFirst();
+    return spec.with(
+        "aerospikeConfig",
+        switch (section) {
+          case "config" -> config.overlaidBy(edit);
+          case "namespace" -> config.with("namespaces", JsonArray.of(namespace.overlaidBy(edit)));
+          default ->
+              config.with(
+                  "namespaces",
+                  JsonArray.of(namespace.overlaidBy(JsonObject.of("storage-engine", edit))));
+        });
+  }
+
+  /** Returns the file as the init container has written it. */
+  private String initialFile(JsonObject copied) {
+    return moved(
+        new PodConf(POD, pod().pod().address(), pod().pod().node(), "")
+            .filledIn(copied.text("aerospike.conf").orElseThrow()));
+  }
+
+  /**
+   * The pod's machine goes down, and the other pods then stop. After a recovery, the ConfigMap no
+   * longer lists the pod. The machine returns, and only the container restarts.
+   */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({"still listed, false, true", "no longer listed, true, false"})
+  void scriptAndModelAgreeOnOutdatedPods(String name, boolean recovers, boolean startsServer)
+      throws Exception {
+    cluster.spec().override(spec(namespace("test", "/v/one/a"), ""));
+    cluster.start().advance(Duration.ofSeconds(30));
+    new NodeFaults(cluster.env()).reboot(pod(), Duration.ofMinutes(5));
+    if (recovers) {
+      cluster.advance(Duration.ofMinutes(3));
+    }
+    cluster.stopOperator();
+cluster.env().kubernetes().setReachabilityCheck(_ -> false);
+    cluster.deletePod("demo-0-1").deletePod("demo-0-2").advance(Duration.ofMinutes(8));
+
+    assertThat(cluster.env().aerospike().server(pod().key()).filter(Server::isRunning).isPresent())
+        .as("model")
+        .isEqualTo(startsServer);
+    assertThat(runScript(Optional.empty())).isEqualTo(new Outcome(Optional.empty(), startsServer));
   }
 
   /** Each volume is mounted at {@code /v/NAME}. */
@@ -131,19 +230,9 @@ class StartScriptCasesTest {
   }
 
   private Outcome runScript(Optional<String> emptied) throws IOException, InterruptedException {
-    UnaryOperator<String> moved =
-        text ->
-            text.replaceAll("/(v|configmap|etc/aerospike)/", directory + "$0")
-                .replace("/dev/termination-log", directory + "/message")
-                // No other member runs, so the wait must not look one up.
-                .replace("\"/dev/tcp/$member\"", "/nowhere/member")
-                .replace("sleep 2", "exit " + WOULD_WAIT);
     JsonObject configMap = PodFiles.inConfigMap(cluster.env().kubernetes().store(), pod());
-    for (Map.Entry<String, String> entry : configMap.texts().entrySet()) {
-      write("/configmap/" + entry.getKey(), moved.apply(entry.getValue()));
-    }
     String conf = configMap.text("aerospike.conf").orElseThrow();
-    write("/etc/aerospike/aerospike.conf", moved.apply(conf));
+    write("/etc/aerospike/aerospike.conf", moved(conf));
     for (MatchResult path : Pattern.compile("/v/(\\w+)\\S*").matcher(conf).results().toList()) {
       boolean isKept = !path.group(1).equals("tmp") && !emptied.equals(Optional.of(path.group(1)));
       if (isKept) {
@@ -152,20 +241,7 @@ class StartScriptCasesTest {
         write(path.group(), "\0".repeat(4096));
       }
     }
-    List<String> command =
-        pod().spec().list("containers").maps().getFirst().list("command").texts();
-    ProcessBuilder container =
-        new ProcessBuilder(
-                "bash",
-                "-c",
-                moved.apply(command.get(2)),
-                "start",
-                "bash",
-                "-c",
-                "exit " + SERVER_RAN)
-            .redirectErrorStream(true)
-            .redirectOutput(directory.resolve("log").toFile());
-    container.environment().put("POD_NAME", POD);
+    ProcessBuilder container = container();
     int code = container.start().waitFor();
     Optional<String> report = Optional.empty();
     if (code == 0) {
@@ -175,6 +251,32 @@ class StartScriptCasesTest {
     }
     assertThat(code).isIn(SERVER_RAN, WOULD_WAIT);
     return new Outcome(report, code == SERVER_RAN);
+  }
+
+  /** Mounts the present ConfigMap, and returns the server container of the pod. */
+  private ProcessBuilder container() throws IOException {
+    JsonObject configMap = PodFiles.inConfigMap(cluster.env().kubernetes().store(), pod());
+    for (Map.Entry<String, String> entry : configMap.texts().entrySet()) {
+      write("/configmap/" + entry.getKey(), moved(entry.getValue()));
+    }
+    List<String> command =
+        pod().spec().list("containers").maps().getFirst().list("command").texts();
+    ProcessBuilder container =
+        new ProcessBuilder(
+                "bash", "-c", moved(command.get(2)), "start", "bash", "-c", "exit " + SERVER_RAN)
+            .redirectErrorStream(true)
+            .redirectOutput(directory.resolve("log").toFile());
+    container.environment().put("POD_NAME", POD);
+    return container;
+  }
+
+  /** Moves the paths of a pod into the test's directory. */
+  private String moved(String text) {
+    return text.replaceAll("/(v|configmap|etc/aerospike|migration-hold)/", directory + "$0")
+        .replace("/dev/termination-log", directory + "/message")
+        // No other member runs, so the wait must not look one up.
+        .replace("\"/dev/tcp/$member\"", "/nowhere/member")
+        .replace("sleep 2", "exit " + WOULD_WAIT);
   }
 
   private void write(String path, String text) throws IOException {

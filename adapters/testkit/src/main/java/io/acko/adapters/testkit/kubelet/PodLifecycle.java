@@ -15,6 +15,8 @@ import io.fabric8.kubernetes.api.model.Probe;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -178,11 +180,15 @@ final class PodLifecycle {
     // The init container runs once, so a restarted server reads the same file.
     copied = pod.getSpec().getInitContainers().isEmpty() ? JsonObject.EMPTY : files.get();
     JsonObject configMap = conf.files(pod).map(JsonObject::ofTexts).orElse(JsonObject.EMPTY);
+    String appliedSettings =
+        Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.<String, String>of())
+            .getOrDefault(ObjectNames.APPLIED_SETTINGS, "");
     PodConf scripts = placeholders(pod);
     startServer(
         pod,
         server.get(),
-        file.map(scripts::filledIn).map(text -> scripts.withMinClusterSize(text, configMap)),
+        file.map(scripts::filledIn)
+            .map(text -> scripts.atStart(text, ConfigHash.in(copied), configMap, appliedSettings)),
         now);
   }
 

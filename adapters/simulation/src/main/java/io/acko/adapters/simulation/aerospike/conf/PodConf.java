@@ -3,10 +3,10 @@ package io.acko.adapters.simulation.aerospike.conf;
 import io.acko.domain.aerospike.config.AerospikeNodeId;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.StartupFiles;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,9 +19,8 @@ public record PodConf(String pod, String address, String node, String advertised
   private static final Pattern ADDRESS_PLACEHOLDER =
       Pattern.compile("\\bMY_(ALTERNATE_)?ACCESS_(ADDRESS|PORT)\\b");
 
-  private static final Pattern MINIMUM = Pattern.compile("\tmin-cluster-size .*\n");
-  private static final Pattern NAMESPACE = Pattern.compile("(?ms)^namespace (\\S+) \\{$.*?^}");
-  private static final Pattern FACTOR = Pattern.compile("\treplication-factor \\d+\n");
+  private static final String MINIMUM = "min-cluster-size";
+  private static final String FACTOR = "replication-factor";
   private static final Pattern RACK_AND_ORDINAL = Pattern.compile("-(\\d{1,9})-(\\d{1,9})$");
 
   /** Returns the configuration with the placeholders replaced. */
@@ -38,63 +37,54 @@ public record PodConf(String pod, String address, String node, String advertised
   }
 
   /**
-   * Sets {@code min-cluster-size} from the data of the ConfigMap, like the server's start script.
+   * Returns the file with the changes that the server's start script makes: the settings that the
+   * operator has applied to the pod, the replication factors and {@code min-cluster-size}.
+   *
+   * @param hash the hash of the file, as the init container has noted it
+   * @param configMap the data of the ConfigMap; empty for a pod that mounts none
+   * @param appliedSettings the text of the pod's annotation
    */
-  public String withMinClusterSize(String text, JsonObject configMap) {
-    if (configMap.isEmpty()) {
-      return text;
+  public String atStart(String text, String hash, JsonObject configMap, String appliedSettings) {
+    ConfEdits edits = new ConfEdits();
+    if (appliedSettings.startsWith("file " + hash + "\n")) {
+      appliedSettings.lines().skip(1).forEach(line -> addApplied(edits, line.split(" ", 3)));
     }
-    Optional<Integer> current = StartupFiles.number(configMap, StartupFiles.MIN_CLUSTER_SIZE);
-
-    String line =
-        current
-            .map(size -> "\tmin-cluster-size " + ownMinimum(size, configMap) + "\n")
-            .or(
-                () ->
-                    MINIMUM
-                        .matcher(configMap.text("aerospike.conf").orElse(""))
-                        .results()
-                        .map(MatchResult::group)
-                        .findFirst())
-            .orElse("");
-    return MINIMUM
-        .matcher(text)
-        .replaceAll("")
-        .replaceFirst("(?m)^service \\{\n", "$0" + Matcher.quoteReplacement(line));
+    if (!configMap.isEmpty()) {
+      addClusterSettings(edits, configMap);
+    }
+    return edits.applyTo(text);
   }
 
-  /**
-   * Takes the replication factors from the ConfigMap, like the start script in a restarted
-   * container.
-   */
-  public static String withFactors(String text, JsonObject configMap) {
+  private static void addApplied(ConfEdits edits, String[] words) {
+    List<String> values =
+        words[0].startsWith("logging/")
+            ? List.of(words[2].replace('=', ' ').split(",", -1))
+            : List.of(words[2]);
+    edits.replace(words[0], words[1], values);
+  }
+
+  private void addClusterSettings(ConfEdits edits, JsonObject configMap) {
     Map<String, String> factors = new TreeMap<>();
-    NAMESPACE
-        .matcher(configMap.text("aerospike.conf").orElse(""))
-        .results()
-        .forEach(
-            block ->
-                factors.put(
-                    block.group(1),
-                    FACTOR
-                        .matcher(block.group())
-                        .results()
-                        .map(MatchResult::group)
-                        .findFirst()
-                        .orElse("")));
-    return NAMESPACE
-        .matcher(text)
-        .replaceAll(
-            block -> {
-              String line = factors.get(block.group(1));
-              return Matcher.quoteReplacement(
-                  line == null
-                      ? block.group()
-                      : FACTOR
-                          .matcher(block.group())
-                          .replaceAll("")
-                          .replaceFirst("\n", "\n" + line));
-            });
+    Optional<String> inFile = Optional.empty();
+    String namespace = "";
+    for (String line : configMap.text("aerospike.conf").orElse("").lines().toList()) {
+      String[] words = line.strip().split(" ", -1);
+      switch (words[0]) {
+        case "namespace" -> {
+          namespace = "namespace/" + words[1];
+          factors.put(namespace, "2");
+        }
+        case FACTOR -> factors.put(namespace, words[1]);
+        case MINIMUM -> inFile = Optional.of(words[1]);
+        default -> {}
+      }
+    }
+    factors.forEach((section, factor) -> edits.replace(section, FACTOR, List.of(factor)));
+    Optional<String> calculated =
+        StartupFiles.number(configMap, StartupFiles.MIN_CLUSTER_SIZE)
+            .map(size -> String.valueOf(ownMinimum(size, configMap)));
+    edits.replace(
+        "service", MINIMUM, (calculated.isPresent() ? calculated : inFile).stream().toList());
   }
 
   /** Replaces whole words only. */
