@@ -118,8 +118,8 @@ final class ReconcilePipeline {
         // Later policies wait for migrations. Their waits must not block this policy, which speeds
         // up those migrations.
         plan.addProtective(new MigrationSpeedPolicy());
-        // This runs before every policy that can wait for the lost pod.
-        replaceLostPod(plan);
+        // This runs before every policy that can wait for such a pod.
+        replaceLostPodOrOrphan(plan);
         prepare(plan);
         converge(plan);
         if (plan.holdsUpStatefulSets()) {
@@ -139,7 +139,7 @@ final class ReconcilePipeline {
       case BLOCKED -> {
         plan.add(DELETION_PROTECTION);
         protect(plan);
-        replaceLostPod(plan);
+        replaceLostPodOrOrphan(plan);
         repair(plan);
         publishMinimum(plan);
       }
@@ -177,8 +177,9 @@ final class ReconcilePipeline {
     plan.addProtective(new LateWriteFencingPolicy());
   }
 
-  private static void replaceLostPod(PlanBuilder plan) {
+  private static void replaceLostPodOrOrphan(PlanBuilder plan) {
     plan.addAccepted(new LostPodPolicy(), FINALIZER, PDB, FENCE);
+    plan.addAccepted(ReplicationFactorPolicy::repairOutdatedOrphan, FINALIZER, PDB, FENCE);
   }
 
   /**
@@ -262,7 +263,7 @@ final class ReconcilePipeline {
     // off a blocked node.
     plan.add(new NodeBlockListPolicy(), ALL_WRITES);
     plan.add(new StalePvcPolicy(), ALL_WRITES);
-    plan.add(ReplicationFactorPolicy::awaitPods, ALL_WRITES);
+    plan.add(ReplicationFactorPolicy::awaitEffect, ALL_WRITES);
   }
 
   /** Returns whether the spec is valid and complete, loses no data and awaits no preflight. */

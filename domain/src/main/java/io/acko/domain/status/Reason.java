@@ -764,7 +764,7 @@ public enum Reason implements ApiEnum {
   REPLICATION_FACTOR_CHANGES(
       "ReplicationFactorChanges",
       Category.WAITING,
-      "the pod would restart with a different replication factor, which stalls migrations",
+      "a new replication factor is not in effect yet; a pod that restarted with another factor than the running nodes would stall migrations",
       "wait until the running Aerospike nodes have the new value; the message shows what blocks it"),
   STOP_WRITES(
       "StopWrites",

@@ -7,6 +7,7 @@ import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.NamespacePresence;
+import io.acko.domain.disruption.facts.OrphanNodes;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
@@ -25,6 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Checks the state that each Aerospike node reports for each namespace. */
 final class NamespaceHealthChecks {
@@ -82,13 +84,23 @@ final class NamespaceHealthChecks {
    * Fails while a running node lacks the desired replication factor. Nodes with different factors
    * stop migrating until the factors are equal and one node has left (server 8.1.2). Running nodes
    * must therefore get a new factor before any pod starts with it.
+   *
+   * <p>An orphan does not count, because it gets the factor by its own replacement. Two orphans
+   * would otherwise wait for each other.
    */
   static List<String> checkReplicationFactorUnchanged(SafetyContext context) {
+    List<SortedMap<String, ObservedNamespace>> nodes =
+        context.members().stream()
+            .filter(pod -> !OrphanNodes.isOrphan(context.observed(), pod))
+            .flatMap(
+                pod -> context.node(pod).flatMap(AerospikeNodeInfo::namespaces).known().stream())
+            .toList();
     List<String> failures = new ArrayList<>();
     for (Map.Entry<String, Integer> namespace :
         DeferredFactors.inEffect(context).byNamespace().entrySet()) {
-      if (NamespaceFacts.values(
-              context, namespace.getKey(), ObservedNamespace::configuredReplicationFactor)
+      if (nodes.stream()
+          .flatMap(all -> Stream.ofNullable(all.get(namespace.getKey())))
+          .flatMap(one -> one.configuredReplicationFactor().known().stream())
           .anyMatch(running -> !running.equals(namespace.getValue()))) {
         failures.add(
             "namespace "

@@ -5,6 +5,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedMembership;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.PersistedOperatorState;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -81,14 +83,19 @@ public final class ForeignNodes {
    */
   private static boolean wasPodJustReplaced(
       ObservedCluster observed, DisruptionState state, Instant now) {
-    return state.lostNodes().entrySet().stream()
-        .filter(lost -> now.isBefore(lost.getValue().since().plus(REMOVAL_GRACE)))
-        .anyMatch(
-            lost ->
-                observed
-                    .pod(lost.getKey())
-                    .filter(pod -> !pod.uid().equals(lost.getValue().pod()))
-                    .isPresent());
+    Predicate<Instant> isRecent = since -> now.isBefore(since.plus(REMOVAL_GRACE));
+    BiPredicate<String, Uid> hasSuccessor =
+        (name, uid) -> observed.pod(name).filter(pod -> !pod.uid().equals(uid)).isPresent();
+    // An orphan may have left the cluster long before the operator replaced its pod.
+    boolean byOperator =
+        state.journal().active().stream()
+            .filter(entry -> isRecent.test(entry.startTime()))
+            .flatMap(entry -> entry.pods().entrySet().stream())
+            .anyMatch(pod -> hasSuccessor.test(pod.getKey(), pod.getValue()));
+    return byOperator
+        || state.lostNodes().entrySet().stream()
+            .filter(lost -> isRecent.test(lost.getValue().since()))
+            .anyMatch(lost -> hasSuccessor.test(lost.getKey(), lost.getValue().pod()));
   }
 
   private static boolean cannotStart(ObservedPod pod) {

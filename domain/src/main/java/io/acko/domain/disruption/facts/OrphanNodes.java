@@ -1,9 +1,11 @@
 package io.acko.domain.disruption.facts;
 
+import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedMembership;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 
 /**
  * Detects orphans: Aerospike nodes that could not join the cluster, because they started while the
@@ -12,6 +14,9 @@ import io.acko.domain.spec.ClusterSpec;
  * <p>An orphan's report is contradictory: it claims to be a member, but its cluster size is 0.
  * Migrations stay stalled until a member leaves, even after the factors are equal again (server
  * 8.1.2). An orphan owns no partitions, so restarting it loses no data.
+ *
+ * <p>Every node gives that report for a moment while it joins. A node therefore counts as an orphan
+ * at once only if its factor differs from that of another node, and otherwise after two minutes.
  *
  * <p>A node that has formed a cluster of its own is not an orphan. It may receive a write at any
  * time, and it rejoins without a restart: see {@link StalledMigrations}.
@@ -25,7 +30,7 @@ public final class OrphanNodes {
     return observed
         .node(pod)
         .known()
-        .filter(OrphanNodes::hadTimeToJoin)
+        .filter(node -> hadTimeToJoin(node) || isKeptOutByFactor(observed, node))
         .filter(node -> !hasLostCluster(node))
         .filter(OrphanNodes::isOrphan)
         .isPresent();
@@ -36,16 +41,17 @@ public final class OrphanNodes {
    * cluster has its maximum size; false if any required value is unknown.
    */
   public static boolean isExcessNode(ObservedCluster observed, String pod) {
-    return observed
-            .node(pod)
-            .flatMap(node -> node.migrations().partitionGeneration())
-            .map(generation -> generation < 0)
-            .is(true)
+    return observed.node(pod).map(OrphanNodes::hasNeverJoined).is(true)
         && observed.servers().stream()
                 .flatMap(other -> observed.node(other.pod()).known().stream())
                 .filter(other -> other.membership().size().is(ClusterSpec.MAX_SIZE))
                 .count()
             == ClusterSpec.MAX_SIZE;
+  }
+
+  /** Returns whether the server has had no partition map since its start; false if unknown. */
+  public static boolean hasNeverJoined(AerospikeNodeInfo node) {
+    return node.migrations().partitionGeneration().map(generation -> generation < 0).is(true);
   }
 
   /**
@@ -60,9 +66,22 @@ public final class OrphanNodes {
   }
 
   /**
-   * Returns whether the node has run long enough to join. Every node looks like an orphan for the
-   * first seconds after its start.
+   * Returns whether the node has never joined, and has met a node with another replication factor.
+   * The nodes then abandon the new cluster, and do not try again until the membership changes
+   * ({@code exchange.c:2726}, server 8.1.2).
    */
+  private static boolean isKeptOutByFactor(ObservedCluster observed, AerospikeNodeInfo node) {
+    if (!hasNeverJoined(node) || !(ReplicationFactors.of(node) instanceof Reading.Known(var own))) {
+      return false;
+    }
+    return observed.startedServers().stream()
+        .flatMap(server -> observed.node(server.pod()).known().stream())
+        .filter(other -> other.membership().member().is(true))
+        .filter(other -> other.migrations().allowed().is(false))
+        .anyMatch(other -> ReplicationFactors.of(other).map(own::differFrom).is(true));
+  }
+
+  /** Returns whether the node has run long enough to join. */
   private static boolean hadTimeToJoin(AerospikeNodeInfo node) {
     return node.host()
         .uptime()

@@ -27,7 +27,7 @@ public final class StalledMigrations {
    * How long {@link #isStalled(ObservedCluster)} must stay true before {@code
    * ReplicationFactorPolicy} makes a node rejoin. After each membership change, even a healthy
    * cluster looks stalled for milliseconds, or for seconds on a slow host. {@code OrphanNodes}
-   * gives a starting node the same time to join.
+   * gives a starting node the same time to join, unless its factor shows that it cannot.
    *
    * <p>The stall of a node without free blocks has its own threshold, {@code NO_PROGRESS}.
    */

@@ -8,14 +8,14 @@ import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.topology.PendingPods;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /** Compares the desired replication factors with those of the running nodes and the ConfigMaps. */
 record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors desired) {
@@ -40,12 +40,32 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
     return context.owned(ref).isPresent() && context.names().rackOf(ref).isPresent();
   }
 
-  /** Returns the nodes that are known to run with a different replication factor. */
+  /**
+   * Returns the serving nodes that are known to run with a different replication factor. A server
+   * that has never joined is left out. The new factor would not let it join, and its old factor is
+   * the proof that it is an orphan.
+   */
   List<AerospikeEndpoint> outdatedNodes() {
-    return observed().startedServers().stream()
-        .filter(node -> observed().servers().contains(node) || isOrphan(node.pod()))
-        .filter(node -> running(node.pod()).known().filter(desired::differFrom).isPresent())
+    return observed().servers().stream()
+        .filter(node -> !observed().node(node.pod()).map(OrphanNodes::hasNeverJoined).is(true))
+        .filter(node -> isOutdated(node.pod()))
         .toList();
+  }
+
+  /** Returns the pods of the orphans that run with a different replication factor. */
+  List<ObservedPod> outdatedOrphans() {
+    return orphans().stream().filter(pod -> isOutdated(pod.name())).toList();
+  }
+
+  /** Returns the pods whose server is an orphan, except those that are terminating. */
+  List<ObservedPod> orphans() {
+    return observed().pods().stream()
+        .filter(pod -> pod.isServerStarted() && !pod.terminating() && isOrphan(pod.name()))
+        .toList();
+  }
+
+  private boolean isOutdated(String pod) {
+    return running(pod).map(desired::differFrom).is(true);
   }
 
   /**
@@ -88,70 +108,113 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
    * down or never started is not awaited, because it may be waiting for this change.
    */
   List<String> unknown() {
-    List<String> unknown = new ArrayList<>();
-    for (ObservedPod pod : observed().pods()) {
-      switch (pod.server()) {
-        case ABSENT, ENDED -> {}
-        case RUNNING -> {
-          if (pod.terminating() || !isOrphan(pod.name()) || running(pod.name()).known().isEmpty()) {
-            unknown.add(PendingPods.mayHang(pod.name()));
-          }
-        }
-        case UNKNOWN ->
-            unknown.add("the state of the Aerospike container in " + pod.name() + " is unknown");
-        case JOINING, READY -> {
-          if (pod.terminating()) {
-            unknown.add(pod.name() + " is terminating");
-          } else {
-            running(pod.name())
-                .unknownReason()
-                .ifPresent(
-                    why ->
-                        unknown.add(pod.name() + " did not report its replication factor: " + why));
-          }
-        }
-      }
-    }
-    return unknown;
+    return observed().pods().stream().flatMap(pod -> whyUnknown(pod).stream()).toList();
+  }
+
+  private Optional<String> whyUnknown(ObservedPod pod) {
+    String name = pod.name();
+    return switch (pod.server()) {
+      case ABSENT, ENDED -> Optional.empty();
+      case RUNNING ->
+          pod.terminating() || !isOrphan(name) || running(name).known().isEmpty()
+              ? Optional.of(PendingPods.mayHang(name))
+              : Optional.empty();
+      case UNKNOWN ->
+          Optional.of("the state of the Aerospike container in " + name + " is unknown");
+      case JOINING, READY ->
+          pod.terminating()
+              ? Optional.of(name + " is terminating")
+              : running(name)
+                  .unknownReason()
+                  .map(why -> name + " did not report its replication factor: " + why);
+    };
   }
 
   /**
-   * Returns whether the cluster is stable but does not use its configured replication factor yet.
-   * The command {@code recluster} makes that factor take effect.
+   * Returns whether the ConfigMaps and all serving nodes are known to have the desired factors. A
+   * server that is still starting is not awaited, because it can load its records for a long time.
    */
-  boolean needsRecluster() {
-    return observed().servers().stream()
-            .allMatch(
-                node -> observed().node(node.pod()).known().filter(this::isStable).isPresent())
-        && observed().servers().stream()
-            .flatMap(this::namespaces)
-            .anyMatch(ReplicationFactorComparison::isLagging);
+  boolean isSetOnMembersAndConfigMaps() {
+    return !configMapsDiffer()
+        && outdatedNodes().isEmpty()
+        && observed().pods().stream()
+            .filter(pod -> pod.server() != ServerContainerState.RUNNING)
+            .allMatch(pod -> whyUnknown(pod).isEmpty());
   }
 
   /**
-   * Returns whether the node has no migrations, and counts exactly the members that the operator
+   * Describes a namespace whose partitions are still distributed with another factor than the
+   * desired one. A node that is between two rebalances is not considered, because it already counts
+   * the new members.
+   */
+  Optional<String> notInEffect() {
+    return observed().servers().stream()
+        .flatMap(server -> observed().node(server.pod()).known().stream())
+        .filter(node -> node.migrations().allowed().is(true))
+        .flatMap(node -> node.namespaces().known().stream())
+        .flatMap(all -> all.entrySet().stream())
+        .flatMap(one -> notInEffect(one.getKey(), one.getValue()).stream())
+        .findFirst();
+  }
+
+  private Optional<String> notInEffect(String name, ObservedNamespace namespace) {
+    Integer factor = desired.byNamespace().get(name);
+    if (factor == null
+        || !(namespace.clusterSize() instanceof Reading.Known(Integer nodes))
+        || !(namespace.replicationFactor() instanceof Reading.Known(Integer effective))) {
+      return Optional.empty();
+    }
+    // A node holds at most one replica of a partition.
+    int expected = Math.min(factor, nodes);
+    if (effective == 0 || effective == expected) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "Namespace %s still uses replication factor %d instead of %d"
+            .formatted(name, effective, expected));
+  }
+
+  /**
+   * Returns why {@code recluster}, which makes a new factor take effect, cannot be sent yet; empty
+   * if it can be sent.
+   */
+  Optional<String> obstacleToRecluster() {
+    return unknown().stream()
+        .findFirst()
+        .or(
+            () ->
+                outdatedNodes().stream()
+                    .findFirst()
+                    .map(node -> node.pod() + " does not have the new factor yet"))
+        .or(
+            () ->
+                configMapsDiffer()
+                    ? Optional.of("a ConfigMap does not have the new factor yet")
+                    : Optional.empty())
+        .or(
+            () ->
+                observed().servers().stream()
+                    .flatMap(node -> whyUnstable(node.pod()).stream())
+                    .findFirst());
+  }
+
+  /**
+   * A node is stable if it has no migrations, and counts exactly the members that the operator
    * queried. A further member might have a different factor, and a recluster would then stall the
    * whole cluster (server 8.1.2).
    */
-  private boolean isStable(AerospikeNodeInfo node) {
-    return node.membership().size().is(observed().servers().size())
-        && node.migrations().allowed().is(true)
-        && node.migrations().partitionsRemaining().is(0L);
-  }
-
-  private Stream<ObservedNamespace> namespaces(AerospikeEndpoint node) {
-    return observed().node(node.pod()).known().stream()
-        .flatMap(one -> one.namespaces().known().stream())
-        .flatMap(all -> all.values().stream());
-  }
-
-  private static boolean isLagging(ObservedNamespace namespace) {
-    Reading<Integer> expected =
-        namespace
-            .configuredReplicationFactor()
-            .flatMap(factor -> namespace.clusterSize().map(size -> Math.min(factor, size)));
-    return expected
-        .flatMap(factor -> namespace.replicationFactor().map(now -> now > 0 && !now.equals(factor)))
-        .is(true);
+  private Optional<String> whyUnstable(String pod) {
+    Reading<AerospikeNodeInfo> node = observed().node(pod);
+    int servers = observed().servers().size();
+    if (!node.flatMap(one -> one.membership().size()).is(servers)) {
+      return Optional.of(pod + " does not report cluster size " + servers);
+    }
+    if (!node.flatMap(one -> one.migrations().allowed()).is(true)) {
+      return Optional.of(pod + " has not finished the previous rebalance");
+    }
+    if (!node.flatMap(one -> one.migrations().partitionsRemaining()).is(0L)) {
+      return Optional.of(pod + " is still migrating partitions");
+    }
+    return Optional.empty();
   }
 }

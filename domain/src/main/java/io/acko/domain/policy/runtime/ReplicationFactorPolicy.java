@@ -5,6 +5,7 @@ import io.acko.domain.capacity.Assessment;
 import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.disruption.facts.EphemeralStorage;
 import io.acko.domain.disruption.facts.FormedCluster;
 import io.acko.domain.disruption.facts.OrphanNodes;
 import io.acko.domain.disruption.facts.StalledMigrations;
@@ -24,11 +25,13 @@ import io.acko.domain.status.Reason;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Sets a changed replication factor on all running Aerospike nodes before any pod starts with it.
@@ -38,21 +41,22 @@ import java.util.function.Function;
  * ConfigMap or StatefulSet therefore changes until every running node reports the new factor,
  * regardless of {@code enableDynamicConfigUpdate}.
  *
- * <p>If a node failed to join while the factors differed, its pod is recreated once the factors are
- * equal.
+ * <p>The operator then sends {@code recluster}, and the change has ended when the nodes use the new
+ * factor.
+ *
+ * <p>A server can still start with the old factor, because its pod's copy of the ConfigMap can be
+ * late. That server cannot join, and its pod is recreated as soon as the members and the ConfigMaps
+ * have the new factor.
  */
 public final class ReplicationFactorPolicy implements ReconcilePolicy {
   private static final Duration SOON = Duration.ofSeconds(5);
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    // The template may set the replication factor, so no factor is applied while the template is
-    // unavailable.
-    if (context.resource().template() instanceof TemplateResolution.Unavailable) {
+    if (!areFactorsKnown(context)) {
       return new PolicyResult.InSync();
     }
-    ReplicationFactorComparison servers =
-        new ReplicationFactorComparison(context, DeferredFactors.inEffect(context.safety()));
+    ReplicationFactorComparison servers = compare(context);
     List<String> unknown = servers.unknown();
     List<AerospikeEndpoint> others = servers.outdatedNodes();
     boolean changes = servers.configMapsDiffer();
@@ -72,8 +76,63 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
     return changes || !unknown.isEmpty() ? new PolicyResult.InSync() : recover(context, servers);
   }
 
+  /**
+   * Ends the stall that a server with an old factor causes. Client writes can fail during that
+   * stall, so this repair runs even if the current spec has failed or waits.
+   *
+   * <p>While a safety check fails, the result is not a wait, because a wait would block the changes
+   * that can make the check pass. {@link #evaluate} reports the check.
+   */
+  public static PolicyResult repairOutdatedOrphan(ReconcileContext context) {
+    if (!areFactorsKnown(context)) {
+      return new PolicyResult.InSync();
+    }
+    ReplicationFactorComparison servers = compare(context);
+    List<ObservedPod> orphans = servers.outdatedOrphans();
+    if (orphans.isEmpty() || !servers.isSetOnMembersAndConfigMaps()) {
+      return new PolicyResult.InSync();
+    }
+    ObservedPod orphan = orphans.getFirst();
+    return mustKeepRunning(context, orphan) || context.isSafe(replacement(orphan))
+        ? repairOrphan(context, servers, orphan)
+        : new PolicyResult.InSync();
+  }
+
+  /**
+   * Reports a wait until the nodes use the desired factors, so that the phase is not {@code
+   * Completed} before that.
+   */
+  public static PolicyResult awaitEffect(ReconcileContext context) {
+    if (!areFactorsKnown(context)) {
+      return new PolicyResult.InSync();
+    }
+    ReplicationFactorComparison servers = compare(context);
+    Optional<String> notInEffect = servers.notInEffect();
+    if (notInEffect.isEmpty()) {
+      return awaitPods(context);
+    }
+    String cause =
+        servers
+            .obstacleToRecluster()
+            .map(obstacle -> "which has to wait: " + obstacle)
+            .orElse("which the operator is requesting");
+    return PolicyResult.waitFor(
+        Reason.REPLICATION_FACTOR_CHANGES,
+        notInEffect.get() + ". The new factor takes effect with a rebalance, " + cause,
+        SOON);
+  }
+
+  /** The template may set the replication factor, so the factor is unknown without the template. */
+  private static boolean areFactorsKnown(ReconcileContext context) {
+    return !(context.resource().template() instanceof TemplateResolution.Unavailable);
+  }
+
+  private static ReplicationFactorComparison compare(ReconcileContext context) {
+    return new ReplicationFactorComparison(context, DeferredFactors.inEffect(context.safety()));
+  }
+
   /** Names the pods for which a change to a lower factor waits, except during a scale-down. */
-  public static PolicyResult awaitPods(ReconcileContext context) {
+  private static PolicyResult awaitPods(ReconcileContext context) {
     if (DeferredFactors.of(context.safety()).isEmpty()
         || context.operatorState().journal().scaleDown().isPresent()) {
       return new PolicyResult.InSync();
@@ -122,18 +181,25 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
   /**
    * Sends the new factors. No later policy writes in this reconcile, because only the next read
    * shows whether the commands took effect.
+   *
+   * <p>If these commands give an orphan the same factor as all other nodes, one node also has to
+   * rejoin. Equal factors alone do not end the stall, and the orphan would no longer be recognized.
    */
   private static PolicyResult setFactors(
       ReconcileContext context,
       ReplicationFactorComparison servers,
       List<AerospikeEndpoint> others) {
-    List<WriteStep> steps =
-        others.stream()
-            .<WriteStep>map(
-                node ->
-                    new WriteStep.SendInfoCommands(
-                        context.names().self(), List.of(node), servers.commands(node.pod())))
-            .toList();
+    List<WriteStep> steps = new ArrayList<>();
+    for (AerospikeEndpoint node : others) {
+      steps.add(send(context, List.of(node), servers.commands(node.pod())));
+    }
+    boolean leavesOutdatedOrphan =
+        servers.outdatedOrphans().stream()
+            .flatMap(pod -> pod.node().stream())
+            .anyMatch(node -> !others.contains(node));
+    if (!servers.orphans().isEmpty() && !leavesOutdatedOrphan) {
+      steps.add(rejoin(context));
+    }
     Optional<PersistedOperatorState> same = Optional.of(context.withRecordedCancelled());
     return new PolicyResult.Apply(steps, same, same);
   }
@@ -150,56 +216,78 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
    */
   private static PolicyResult recover(
       ReconcileContext context, ReplicationFactorComparison servers) {
+    // Two policies must not request different replacements, so an outdated orphan comes first here
+    // too.
     Optional<ObservedPod> orphan =
-        context.observed().pods().stream()
-            .filter(pod -> pod.isServerStarted() && !pod.terminating())
-            .filter(pod -> OrphanNodes.isOrphan(context.observed(), pod.name()))
-            .findFirst();
+        Stream.concat(servers.outdatedOrphans().stream(), servers.orphans().stream()).findFirst();
     Optional<PolicyResult> repair =
-        resumeMigrations(context).or(() -> orphan.map(pod -> replaceOrphan(context, pod)));
+        resumeMigrations(context).or(() -> orphan.map(pod -> repairOrphan(context, servers, pod)));
     if (repair.isPresent()) {
       return repair.get();
     }
-    return servers.needsRecluster()
-        ? new PolicyResult.Apply(
-            List.of(
-                new WriteStep.SendInfoCommands(
-                    context.names().self(),
-                    context.observed().servers(),
-                    List.of(new AdminCommand.Recluster()))))
-        : new PolicyResult.InSync();
+    if (servers.notInEffect().isEmpty() || servers.obstacleToRecluster().isPresent()) {
+      return new PolicyResult.InSync();
+    }
+    return new PolicyResult.Apply(
+        List.of(
+            send(context, context.observed().servers(), List.of(new AdminCommand.Recluster()))));
+  }
+
+  /** Ends stalled migrations once they have lasted too long for an ordinary rebalance. */
+  private static Optional<PolicyResult> resumeMigrations(ReconcileContext context) {
+    Instant start = context.resource().status().milestones().stallStart().orElse(context.now());
+    if (context.now().isBefore(start.plus(StalledMigrations.STALL_THRESHOLD))
+        || !StalledMigrations.isStalled(context.observed())) {
+      return Optional.empty();
+    }
+    return Optional.of(new PolicyResult.Apply(List.of(rejoin(context))));
   }
 
   /**
-   * Ends stalled migrations by making one node leave and rejoin the cluster, which stops no server.
-   * The node with the lowest ID is chosen, because this does not work with the principal node,
-   * which has the highest ID.
+   * Makes one node leave and rejoin the cluster, which ends a stall and stops no server. The node
+   * with the lowest ID is chosen, because this does not work with the principal node, which has the
+   * highest ID. A node that only starts is not chosen, because the cluster does not count it yet.
    */
-  private static Optional<PolicyResult> resumeMigrations(ReconcileContext context) {
+  private static WriteStep rejoin(ReconcileContext context) {
     ObservedCluster observed = context.observed();
-    Instant start = context.resource().status().milestones().stallStart().orElse(context.now());
-    if (context.now().isBefore(start.plus(StalledMigrations.STALL_THRESHOLD))
-        || !StalledMigrations.isStalled(observed)) {
-      return Optional.empty();
-    }
+    List<AerospikeEndpoint> nodes =
+        observed.startedServers().stream()
+            .filter(node -> observed.node(node.pod()).known().isPresent())
+            .filter(
+                node ->
+                    observed.servers().contains(node) || OrphanNodes.isOrphan(observed, node.pod()))
+            .toList();
     Function<AerospikeEndpoint, String> id =
         server -> observed.node(server.pod()).flatMap(AerospikeNodeInfo::nodeId).known().orElse("");
     AerospikeEndpoint lowest =
-        Collections.min(
-            observed.servers(), Comparator.comparing(id.andThen(String::length)).thenComparing(id));
-    return Optional.of(
-        new PolicyResult.Apply(
-            List.of(
-                new WriteStep.SendInfoCommands(
-                    context.names().self(),
-                    List.of(lowest),
-                    List.of(AdminCommand.resetHeartbeat())))));
+        Collections.min(nodes, Comparator.comparing(id.andThen(String::length)).thenComparing(id));
+    return send(context, List.of(lowest), List.of(AdminCommand.resetHeartbeat()));
   }
 
-  private static PolicyResult replaceOrphan(ReconcileContext context, ObservedPod pod) {
+  private static WriteStep send(
+      ReconcileContext context, List<AerospikeEndpoint> nodes, List<AdminCommand> commands) {
+    return new WriteStep.SendInfoCommands(context.names().self(), nodes, commands);
+  }
+
+  private static DisruptionRequest replacement(ObservedPod orphan) {
+    return DisruptionRequest.repair(orphan.name(), RestartReason.CONFIG_CHANGED);
+  }
+
+  /** Returns whether the pod has records on an emptyDir volume, which a new pod would lose. */
+  private static boolean mustKeepRunning(ReconcileContext context, ObservedPod orphan) {
+    return !EphemeralStorage.volumesAtRisk(context.safety(), orphan.name()).isEmpty();
+  }
+
+  private static PolicyResult repairOrphan(
+      ReconcileContext context, ReplicationFactorComparison servers, ObservedPod pod) {
+    List<ObservedPod> outdated = servers.outdatedOrphans();
+    if (outdated.contains(pod) && mustKeepRunning(context, pod)) {
+      return setFactors(
+          context, servers, outdated.stream().flatMap(one -> one.node().stream()).toList());
+    }
     return DisruptionPlanner.plan(
         context,
-        DisruptionRequest.repair(pod.name(), RestartReason.CONFIG_CHANGED),
+        replacement(pod),
         "Replacement of " + pod.name(),
         List.of(
             WriteStep.Delete.of(

@@ -4,6 +4,7 @@ import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.disruption.facts.StalledMigrations;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
@@ -50,7 +51,18 @@ final class FormationProblem {
     if (split.containsAll(late) || IncompleteClusterProblem.of(input).isPresent()) {
       return Optional.empty();
     }
+    // Once an orphan is gone, the servers need a moment to notice that. The factors are equal by
+    // then, so a new explanation would blame the network.
+    if (hasJustReplacedPod(input)) {
+      return input.before().problem(Reason.CLUSTER_NOT_FORMING);
+    }
     return Optional.of(explain(input.observed(), String.join(", ", late)));
+  }
+
+  private static boolean hasJustReplacedPod(StatusInput input) {
+    return input.operatorState().journal().started().stream()
+        .filter(entry -> entry.type() instanceof DisruptionType.Repair)
+        .anyMatch(entry -> input.now().isBefore(entry.startTime().plus(tolerance(input))));
   }
 
   /** Returns the times at which the servers that are now forming a cluster will be late. */
@@ -77,7 +89,7 @@ final class FormationProblem {
               pods,
               message + "because their replication factors differ")
           .withAction(
-              "let the operator set one factor on all servers; the condition Reconciling shows what delays that");
+              "let the operator set one factor on all members, and replace the pods that could not join; the condition Reconciling shows what delays that");
     }
     String cause =
         StalledMigrations.isStalled(observed)

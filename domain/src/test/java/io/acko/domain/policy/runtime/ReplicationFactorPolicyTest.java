@@ -3,6 +3,7 @@ package io.acko.domain.policy.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.disruption.facts.DisruptionRequest;
@@ -13,9 +14,11 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Reason;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -181,10 +184,154 @@ class ReplicationFactorPolicyTest {
     assertThat(sentTo(steps(oneStartedAgain()))).containsExactly("demo-0-1");
   }
 
+  /** Servers that started seconds ago with these factors have stalled the cluster. */
+  private static TestCluster startedWith(TestCluster cluster, String factor, String... pods) {
+    cluster.reporting("statistics/migrate_allowed", "false");
+    for (String pod : pods) {
+      shutOut(cluster, pod)
+          .pod(pod)
+          .server(ServerContainerState.RUNNING)
+          .has(COPIES, factor)
+          .responses()
+          .set("statistics/uptime", "3")
+          .set("partition-generation", "-1");
+    }
+    return cluster;
+  }
+
+  private static TestCluster changed() {
+    return reported(TestCluster.stable(3).withSpec(THREE_COPIES));
+  }
+
+  /** Returns the steps of the reconciles that record and then confirm a disruption. */
+  private static List<WriteStep> confirmedSteps(TestCluster cluster) {
+    List<WriteStep> all = new ArrayList<>(steps(cluster));
+    all.addAll(steps(cluster.later(Duration.ofSeconds(6))));
+    return all;
+  }
+
+  private static List<String> deleted(List<WriteStep> steps) {
+    return steps.stream()
+        .filter(WriteStep.Delete.class::isInstance)
+        .map(step -> step.target().name())
+        .toList();
+  }
+
+  private static List<AdminCommand> commands(List<WriteStep> steps) {
+    return steps.stream()
+        .filter(WriteStep.SendInfoCommands.class::isInstance)
+        .flatMap(step -> ((WriteStep.SendInfoCommands) step).commands().stream())
+        .toList();
+  }
+
   @Test
-  void recreatesOrphanOnceFactorsAreEqual() {
-    TestCluster unequal = shutOut(oneStartedAgain(), "demo-0-1");
-    assertThat(steps(unequal)).noneMatch(WriteStep.Delete.class::isInstance);
+  void serverWithOldFactorIsReplacedAtOnceAndIsNotSentTheFactor() {
+    List<WriteStep> steps = confirmedSteps(startedWith(changed(), "2", "demo-0-1"));
+    assertThat(deleted(steps)).containsExactly("demo-0-1");
+    assertThat(sentTo(steps)).isEmpty();
+  }
+
+  @Test
+  void serverWithTheSameFactorGetsTimeToJoin() {
+    assertThat(deleted(confirmedSteps(startedWith(changed(), "3", "demo-0-1")))).isEmpty();
+  }
+
+  @Test
+  void serverThatHasNotMetTheOthersIsNoOrphan() {
+    TestCluster cluster = startedWith(changed(), "2", "demo-0-1");
+    cluster.pod("demo-0-0").responses().set("statistics/migrate_allowed", "true");
+    cluster.pod("demo-0-2").responses().set("statistics/migrate_allowed", "true");
+    assertThat(deleted(confirmedSteps(cluster))).isEmpty();
+  }
+
+  @Test
+  void configMapGetsTheFactorBeforeTheOrphanIsReplaced() {
+    List<WriteStep> steps = steps(startedWith(reported(changing()), "2", "demo-0-1"));
+    assertThat(applied(steps))
+        .extracting(step -> step.target().kind())
+        .contains(ObjectKind.CONFIG_MAP);
+    assertThat(deleted(steps)).isEmpty();
+  }
+
+  @Test
+  void withoutMembersOnlyAnOutdatedOrphanIsReplaced() {
+    TestCluster cluster = startedWith(changed(), "2", "demo-0-1", "demo-0-2");
+    startedWith(cluster, "3", "demo-0-0");
+    assertThat(deleted(confirmedSteps(cluster))).containsExactly("demo-0-1");
+  }
+
+  @Test
+  void serverThatLoadsItsRecordsDoesNotDelayTheReplacement() {
+    TestCluster cluster = startedWith(changed(), "2", "demo-0-1");
+    cluster.pod("demo-0-2").server(ServerContainerState.RUNNING).unreachable();
+    assertThat(deleted(confirmedSteps(cluster))).containsExactly("demo-0-1");
+  }
+
+  /** The members still count the orphan for some seconds, and its successor has the same ID. */
+  @Test
+  void statusNamesNoOtherCauseAfterALateReplacement() {
+    TestCluster cluster = startedWith(changed(), "2", "demo-0-1");
+    cluster.pod("demo-0-2").server(ServerContainerState.UNKNOWN);
+    steps(cluster);
+    steps(cluster.later(Duration.ofMinutes(3)));
+    cluster.pod("demo-0-2").server(ServerContainerState.READY);
+    assertThat(deleted(confirmedSteps(cluster))).containsExactly("demo-0-1");
+
+    cluster.without("demo-0-1").addPod("demo-0-1", 0, "0").down("ContainerCreating");
+    cluster.pod("demo-0-0").responses().set("statistics/cluster_duplicate_nodes", "A2");
+    steps(cluster);
+
+    assertThat(cluster.status().problem(Reason.FOREIGN_NODE)).isEmpty();
+    assertThat(cluster.status().problem(Reason.CLUSTER_NOT_FORMING).orElseThrow().message())
+        .endsWith("because their replication factors differ");
+  }
+
+  @Test
+  void orphanWithEphemeralStorageGetsTheFactorAndRejoins() {
+    ClusterSpec spec =
+        ClusterSpec.read(
+            Clusters.specDocument(3)
+                .overlaidBy(
+                    Doc.of(
+                        "{storage: {volumes: [{name: d,"
+                            + " source: {emptyDir: {}}, aerospike: {path: /data}}]},"
+                            + " aerospikeConfig: {namespaces: [{name: test, replication-factor: 2,"
+                            + " storage-engine: {type: device, file: /data/test.dat, filesize: 4294967296}}]}}")));
+    List<WriteStep> steps = steps(startedWith(TestCluster.stable(spec), "3", "demo-0-1"));
+    assertThat(sentTo(steps)).startsWith("demo-0-1");
+    assertThat(commands(steps)).hasSize(2).endsWith(AdminCommand.resetHeartbeat());
+  }
+
+  /** The user has reverted a change from 3 to 2, which the orphan had missed. */
+  @Test
+  void nodeRejoinsWhenTheMembersGetTheFactorOfTheOrphan() {
+    List<WriteStep> steps = steps(startedWith(changing(), "3", "demo-0-1"));
+    assertThat(commands(steps)).hasSize(3).endsWith(AdminCommand.resetHeartbeat());
+  }
+
+  @Test
+  void phaseIsNotCompletedUntilTheFactorIsInEffect() {
+    TestCluster cluster = changed();
+    steps(cluster);
+    assertThat(cluster.status().phase()).contains(ClusterPhase.IN_PROGRESS);
+    assertThat(cluster.status().phaseReason())
+        .contains("still uses replication factor 2 instead of 3", "the operator is requesting");
+
+    cluster.pod("demo-0-2").responses().set("statistics/migrate_partitions_remaining", "90");
+    steps(cluster);
+    assertThat(cluster.status().phaseReason()).contains("demo-0-2 is still migrating partitions");
+  }
+
+  @Test
+  void factorIsInEffectWithFewerNodesThanReplicas() {
+    TestCluster cluster = changed().without("demo-0-2").joined("ABC");
+    cluster.reporting("namespace/test/ns_cluster_size", "2");
+    assertThat(ReplicationFactorPolicy.awaitEffect(cluster.context()))
+        .isInstanceOf(PolicyResult.InSync.class);
+  }
+
+  @Test
+  void recreatesOrphanWithTheSameFactorAfterTwoMinutes() {
     TestCluster equal = shutOut(reported(TestCluster.stable(3).withSpec(THREE_COPIES)), "demo-0-1");
     assertThat(steps(equal))
         .as("awaiting confirmation")

@@ -16,6 +16,7 @@ class PastFailuresTest {
   @ParameterizedTest(name = "{1} {2}: {0}")
   @CsvSource({
     "a limit is raised twice during a rollout, routine, 25",
+    "the principal refuses the first recluster for a lower factor, short, 1457",
     "a batch restarts while a lower factor waits, durability, 961",
     "pods are replaced while their queries time out, chaos, 1902",
     "the factor is raised while a pod is away, deletes, 1405248",
