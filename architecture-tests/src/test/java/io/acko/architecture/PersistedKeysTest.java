@@ -69,7 +69,7 @@ class PersistedKeysTest {
             "/configmap/([a-z][\\w.-]*)",
             // The pod's copy of the configuration is not a marker.
             "(/etc/aerospike/(?!aerospike\\.conf(?!\\.))[\\w.-]+)",
-            "marker=(\\S+)",
+            "(?:marker|lock_suffix)=(\\S+)",
             "\\$STORE/\\$\\w+/([\\w.-]+)")
         .flatMap(regex -> find(regex, SCRIPTS).stream())
         .toList();

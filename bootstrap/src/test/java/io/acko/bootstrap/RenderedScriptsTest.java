@@ -66,6 +66,8 @@ class RenderedScriptsTest {
           new Suppression("SC1007", "local line previous= cause= verbose="),
           new Suppression("SC1007", "silent= changed= migrating="),
 
+          // The kubelet can rewrite the other form of command substitution.
+          new Suppression("SC2006", "flock -n"),
           // The inner shell expands its own arguments.
           new Suppression("SC2016", "timeout 2 bash -c"),
           // grep reads the error message, not file names.

@@ -541,6 +541,20 @@ public enum PersistedKey {
       Writer.INIT_CONTAINER,
       "Shows that the volumes have been initialized or wiped. If the init containers run "
           + "again, they do not repeat that."),
+  DATA_FILE_LOCK(
+      Kind.POD_FILE,
+      ".acko-lock",
+      "the directory of a data file",
+      Writer.SERVER_CONTAINER,
+      "The suffix of an empty file beside each data file. A running server holds a lock on it,"
+          + " so that no other pod uses or erases the data file."),
+  VOLUME_IN_USE(
+      Kind.POD_FILE,
+      "/etc/aerospike/.volume-in-use",
+      "a pod",
+      Writer.INIT_CONTAINER,
+      "Names a data file that another server used when the pod was about to erase it. If the init"
+          + " containers run again, they erase nothing."),
   STARTED_WITHOUT_OPERATOR(
       Kind.POD_FILE,
       "/etc/aerospike/.started-without-operator",

@@ -23,6 +23,7 @@ final class RefillScript {
           .render(
               Map.of(
                   "INFO_FUNCTION", ShellScript.INFO_FUNCTION.stripTrailing(),
+                  "LOCK_FUNCTION", ShellScript.LOCK_FUNCTION,
                   "DUE_KEY", StartupFiles.REFILL_DUE,
                   "TIMEOUT_SECONDS", StartupFiles.REFILL_TIMEOUT.toSeconds(),
                   "EMPTIED", ObservedRefill.EMPTIED,

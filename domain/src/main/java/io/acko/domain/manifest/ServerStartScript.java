@@ -3,15 +3,16 @@ package io.acko.domain.manifest;
 import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.PodProblem;
+import io.acko.domain.observation.StartFailures;
 import io.acko.domain.observation.StartupFiles;
 import java.util.List;
 import java.util.Map;
 
 /**
  * The command of the server container. It raises the limit of open files, waits for the members if
- * the pod lacks current records, and updates the configuration file. It then runs the server and
- * the {@link MigrationAgent}, and writes the cause of a server failure to the termination message.
- * {@link PodProblem} parses that message.
+ * the pod lacks current records, and updates the configuration file. It then locks the data files,
+ * runs the server and the {@link MigrationAgent}, and writes the cause of a server failure to the
+ * termination message. {@link PodProblem} parses that message.
  */
 final class ServerStartScript {
   /**
@@ -37,7 +38,9 @@ final class ServerStartScript {
                   Map.entry("FILE_WORD", AppliedSettings.FILE),
                   Map.entry("EMPTIED", ObservedRefill.EMPTIED),
                   Map.entry("DATA_MISSING", PodProblem.DATA_MISSING),
-                  Map.entry("NEVER_STARTED", PodProblem.NEVER_STARTED)));
+                  Map.entry("NEVER_STARTED", PodProblem.NEVER_STARTED),
+                  Map.entry("LOCK_FUNCTION", ShellScript.LOCK_FUNCTION),
+                  Map.entry("FILE_IN_USE", StartFailures.FILE_IN_USE)));
 
   /** The command, with the server and its options as the arguments of the script. */
   static final List<String> COMMAND =

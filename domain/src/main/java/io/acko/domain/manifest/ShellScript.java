@@ -27,6 +27,12 @@ public final class ShellScript {
   /** Defines the bash function {@code info}, with which every script sends its info commands. */
   public static final String INFO_FUNCTION = load(ShellScript.class, "info.sh").render();
 
+  /**
+   * Defines the bash function {@code lock_data_file}, which every script calls before it lets a
+   * server use a data file, or empties or deletes one.
+   */
+  static final String LOCK_FUNCTION = load(ShellScript.class, "lock.sh").render().stripTrailing();
+
   private final String name;
   private final String text;
 

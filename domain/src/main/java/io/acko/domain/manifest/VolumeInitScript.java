@@ -1,6 +1,7 @@
 package io.acko.domain.manifest;
 
 import io.acko.domain.api.PersistedKey;
+import io.acko.domain.observation.StartFailures;
 import io.acko.domain.observation.StartupFiles;
 import java.util.Map;
 
@@ -22,6 +23,10 @@ final class VolumeInitScript {
               Map.of(
                   "INITIALIZED_PODS_KEY",
                   StartupFiles.INITIALIZED_PODS,
+                  "LOCK_FUNCTION",
+                  ShellScript.LOCK_FUNCTION,
+                  "FILE_IN_USE",
+                  StartFailures.FILE_IN_USE,
                   "TIMEOUT_SECONDS",
                   StartupFiles.OPERATOR_TIMEOUT.toSeconds()));
 

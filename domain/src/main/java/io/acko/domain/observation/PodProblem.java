@@ -186,7 +186,9 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
 
   /** Returns whether the server's stored data could be the cause of a problem with this reason. */
   public static boolean mayDependOnData(Reason cause) {
-    return (StartFailures.includes(cause) && cause != Reason.OPEN_FILE_LIMIT_TOO_LOW)
+    return (StartFailures.includes(cause)
+            && cause != Reason.OPEN_FILE_LIMIT_TOO_LOW
+            && cause != Reason.DATA_FILE_IN_USE)
         || cause == Reason.OOM_KILLED
         || cause == Reason.CONTAINER_CRASHED;
   }

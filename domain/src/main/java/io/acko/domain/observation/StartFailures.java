@@ -13,6 +13,13 @@ import java.util.regex.Pattern;
  * action says how to fix it.
  */
 public final class StartFailures {
+  /**
+   * The beginning of the line with which a script refuses to start a server on a data file, or to
+   * delete that file. The path follows. The line has the form of the server's own fatal errors, so
+   * that it reaches the status in the same way.
+   */
+  public static final String FILE_IN_USE = "CRITICAL (lock): another server uses the data file";
+
   private static final String DRIVER = "drv[_-]\\w+";
   private static final String FILES = DRIVER + "|smd|udf|as";
 
@@ -22,6 +29,7 @@ public final class StartFailures {
    */
   private static final List<Row> TABLE =
       List.of(
+          new Row(Reason.DATA_FILE_IN_USE, Pattern.compile(Pattern.quote(FILE_IN_USE))),
           row(Reason.VOLUME_OUT_OF_SPACE, FILES, "No space left|quota exceeded|errno (28|122)\\b"),
           row(
               Reason.VOLUME_NOT_WRITABLE,

@@ -393,6 +393,14 @@ public enum Reason implements ApiEnum {
       Category.POD,
       "a file with index definitions, UDFs or other system metadata is damaged",
       "mount the PVC in a temporary pod, and remove the file that the message names; the other Aerospike nodes send its content again"),
+  DATA_FILE_IN_USE(
+      "DataFileInUse",
+      Category.POD,
+      "a pod does not start, because another server uses one of its data files",
+      "if the server of a force-deleted pod still runs, stop that server; otherwise the volumes of two pods lead to the same directory, and this pod needs a volume with a directory of its own"
+          + LastResort.offer(
+              "to replace the volume, set the reclaim policy of its PersistentVolume to Retain, provide a new PersistentVolume, and delete the pod's PVC and then the pod",
+              "the pod starts empty, and without Retain the other server's files can be deleted too")),
   VOLUME_OUT_OF_SPACE(
       "VolumeOutOfSpace",
       Category.POD,

@@ -8,6 +8,7 @@ task=${1:?prepare or wait}
 order_file=/order/order
 done_file=/etc/aerospike/.volumes-prepared
 unattended_file=/etc/aerospike/.started-without-operator
+refused_file=/etc/aerospike/.volume-in-use
 pods_file=/configmap/__INITIALIZED_PODS_KEY__
 operator_timeout=__TIMEOUT_SECONDS__
 volumes=/volumes
@@ -62,6 +63,40 @@ may_start_unattended() {
   for name in $VOLUME_NAMES; do is_used "$volumes/$name" || return 1; done
 }
 
+__LOCK_FUNCTION__
+
+# refuse PATH: ends the erasure of a volume on which a server uses this data file.
+# The refusal lasts as long as the pod. Otherwise one of the kubelet's retries would delete the
+# records of that server while it restarts.
+refuse() {
+  echo "$1" > "$refused_file" || true
+  echo "__FILE_IN_USE__ $1; its volume is not erased until this pod is deleted" >&2
+  exit 1
+}
+
+# visit NAME DIRECTORY test|delete: takes the lock of each file below the directory, one at a time.
+# A file is deleted under its lock, so a server that has started since the test keeps its file.
+visit() {
+  local entry file
+  for entry in "$2"/*; do
+    # Belongs to the file system itself.
+    if [ "$entry" = "$volumes/$1/lost+found" ]; then continue; fi
+    file=${entry%"$lock_suffix"}
+    if [[ -d $entry && ! -L $entry ]]; then
+      visit "$1" "$entry" "$3"
+      if [ "$3" = delete ]; then rmdir -- "$entry"; fi
+    elif [ "$3" = delete ]; then
+      (
+        lock_data_file "$file" || refuse "$file"
+        if [ "$file" = "$entry" ]; then rm -f -- "$file"; fi
+        rm -f -- "$file$lock_suffix" || true
+      )
+    elif [ "$file" != "$entry" ]; then
+      (lock_data_file "$file") || refuse "$file"
+    fi
+  done
+}
+
 # empty NAME METHOD[,unlessUsed]
 empty() {
   local path=$volumes/$1
@@ -82,11 +117,9 @@ empty() {
   case $2 in
     deleteFiles)
       [ -d "$path" ] || fail "volume $1 is not a directory, which deleteFiles requires"
+      visit "$1" "$path" test
       rm -f -- "$path/$marker"
-      for file in "$path"/*; do
-        # Belongs to the file system itself.
-        [ "${file##*/}" = lost+found ] || rm -rf -- "$file"
-      done
+      visit "$1" "$path" delete
       ;;
     dd | blkdiscard | headerCleanup | blkdiscardWithHeaderCleanup)
       [ ! -d "$path" ] || fail "volume $1 is a directory, but $2 requires a block device"
@@ -106,6 +139,7 @@ empty() {
 prepare() {
   local threads=$1 failed=0 running=()
   shift
+  if [ -e "$refused_file" ]; then refuse "$(cat "$refused_file")"; fi
   for volume in "$@"; do
     empty "${volume%%=*}" "${volume#*=}" &
     running+=("$!")

@@ -22,6 +22,7 @@ finish() {
   exit 0
 }
 __INFO_FUNCTION__
+__LOCK_FUNCTION__
 # ask PORT HOST QUERY: prints the node's cluster size and key, and its response to QUERY.
 ask() {
   read_timeout=4
@@ -58,6 +59,7 @@ empty() {
   select_paths "$1"
   for path in "${paths[@]}"; do
     [ -w "$path" ] || finish "$path is not writable"
+    is_device "$path" || lock_data_file "$path" || finish "another server uses the data file $path"
   done
   for path in "${paths[@]}"; do
     if is_device "$path"; then

@@ -146,6 +146,24 @@ print_changed_file() {
 print_changed_file < "$conf" > "$conf.new" && mv "$conf.new" "$conf"
 true > "$conf.used"
 
+__LOCK_FUNCTION__
+# The server takes no lock itself, so two pods whose volumes lead to one directory would overwrite
+# each other's records.
+lock_data_files() {
+  local key file shadow path
+  local -A locked=()
+  while read -r key file shadow _; do
+    # A log file has the same key, but opens a block.
+    [[ $key == file && $shadow != '{' ]] || continue
+    for path in "$file" ${shadow:+"$shadow"}; do
+      # The server itself rejects a path that is listed twice.
+      [ -z "${locked[$path]:-}" ] || continue
+      locked[$path]=1
+      lock_data_file "$path" || { echo "__FILE_IN_USE__ $path"; exit 1; }
+    done
+  done 2>/dev/null < "$conf"
+}
+
 # After an abort, the cause is too far from the end of the log for the kubelet's fallback.
 report() {
   local line previous= cause= verbose=
@@ -181,7 +199,8 @@ reporter=$!
 server=
 trap 'if [ -z "$server" ]; then exit 143; fi; kill -TERM "$server"' TERM INT
 trap 'kill -HUP "$server"' HUP
-"$@" >&3 2>&3 3>&- &
+# The subshell becomes the server. No other process inherits the locks, so they end with the server.
+(lock_data_files; exec "$@") >&3 2>&3 3>&- &
 server=$!
 exec 3>&-
 rm -f "__AGENT_STATE_FILE__"

@@ -20,6 +20,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +103,16 @@ class RefillScriptTest {
     assertThat(isDeviceZeroed()).isTrue();
     assertThat(directory.resolve("other.dat")).hasContent("records");
     assertThat(directory.resolve("sindex.smd")).hasContent("records");
+  }
+
+  @Test
+  @Tag("full")
+  void emptiesNothingIfAnotherServerUsesOneOfTheFiles() throws Exception {
+    try (var _ = new LockHolder(directory.resolve("shadow.dat"))) {
+      assertThat(run()).isEqualTo("another server uses the data file shadow.dat");
+    }
+    assertKept();
+    assertThat(directory.resolve("shadow.dat")).hasContent("records");
   }
 
   @Test

@@ -5,19 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.PodProblem;
+import io.acko.domain.observation.StartFailures;
 import io.acko.domain.observation.StartupFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the script in bash, with shell commands in place of the server. */
 @EnabledOnOs(OS.LINUX)
@@ -256,6 +261,88 @@ class ServerStartScriptTest {
   }
 
   @Test
+  @Tag("full")
+  void doesNotStartOnAFileOrShadowFileThatAnotherServerUses() throws Exception {
+    Path data = directory.resolve("test.dat");
+    Path shadow = directory.resolve("shadow.dat");
+    configure("file " + data + " " + shadow);
+
+    for (Path used : List.of(data, shadow)) {
+      try (var _ = new LockHolder(used)) {
+        assertThat(start("exit 5").waitFor()).isEqualTo(1);
+        assertThat(message())
+            .containsExactly(PodProblem.NEVER_STARTED, StartFailures.FILE_IN_USE + " " + used);
+      }
+    }
+    assertThat(start("exit 5").waitFor()).isEqualTo(5);
+    assertThat(data).as("a lock does not hide missing data").doesNotExist();
+    assertThat(Files.getPosixFilePermissions(directory.resolve("test.dat.acko-lock")))
+        .contains(PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE);
+  }
+
+  @Test
+  @Tag("full")
+  void lockLastsWhileTheServerReplacesItsFileAndEndsWithTheServer() throws Exception {
+    Path data = Files.writeString(directory.resolve("test.dat"), "records");
+    configure("file " + data);
+    // The server empties its file as for cold-start-empty, and then stops the start script, so that
+    // the script and its other children outlive the server.
+    Process first =
+        start("rm %s; : > %s; kill -STOP $PPID; echo $$; kill -STOP $$".formatted(data, data));
+    String server = first.inputReader(UTF_8).readLine();
+    try {
+      assertThat(start("exit 5").waitFor()).isEqualTo(1);
+
+      String killAndAwaitLock = "kill -KILL %s; flock -w 20 %s.acko-lock true";
+      assertThat(shell(killAndAwaitLock.formatted(server, data))).isZero();
+      assertThat(start("exit 5").waitFor()).isEqualTo(5);
+    } finally {
+      shell("kill -KILL %s; kill -CONT %d".formatted(server, first.pid()));
+      first.waitFor();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "echo flock: No locks available >&2; exit 71", // util-linux
+        "echo flock: No locks available >&2; exit 1", // BusyBox
+        "echo flock: not found >&2; exit 127",
+        "exit 124" // timed out
+      })
+  @Tag("full")
+  void startsIfLocksDoNotWork(String flock) throws Exception {
+    configure("file " + directory.resolve("test.dat"));
+    Path program = Files.writeString(directory.resolve("flock"), "#!/bin/sh\n" + flock);
+    assertThat(program.toFile().setExecutable(true)).isTrue();
+
+    Process server = start("exit 5");
+
+    assertThat(server.inputReader(UTF_8).readLine()).startsWith("continuing without a lock");
+    assertThat(server.waitFor()).isEqualTo(5);
+  }
+
+  @Test
+  @Tag("full")
+  void leavesLogFilesDevicesAndWrongPathsToTheServer() throws Exception {
+    Path shared = directory.resolve("shared");
+    String twice = "file " + directory.resolve("twice");
+    configure("file " + shared + " {", "device " + shared, twice, twice, "file /absent/test.dat");
+
+    try (var _ = new LockHolder(shared)) {
+      assertThat(start("exit 5").waitFor()).isEqualTo(5);
+    }
+  }
+
+  private void configure(String... lines) throws IOException {
+    Files.write(directory.resolve("aerospike.conf"), List.of(lines));
+  }
+
+  private static int shell(String commands) throws IOException, InterruptedException {
+    return new ProcessBuilder("bash", "-c", commands).start().waitFor();
+  }
+
+  @Test
   void forwardsSigtermAndWaitsForTheServer() throws Exception {
     Process server =
         start("trap 'echo flushed; exit 7' TERM; echo up; while :; do sleep 0.1; done");
@@ -290,7 +377,7 @@ class ServerStartScriptTest {
     return new ProcessBuilder(
             "bash",
             "-c",
-            "ulimit -Sn 256; export POD_NAME=demo-0-1\n" + script,
+            "ulimit -Sn 256; export POD_NAME=demo-0-1; PATH=" + directory + ":$PATH\n" + script,
             "start",
             "bash",
             "-c",

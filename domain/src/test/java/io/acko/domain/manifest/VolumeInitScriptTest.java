@@ -3,6 +3,9 @@ package io.acko.domain.manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.acko.domain.observation.PodProblem;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.status.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,6 +68,61 @@ class VolumeInitScriptTest {
     assertThat(run("prepare").output()).contains("is not the name of a volume");
 
     assertThat(directory.resolve("volumes/data/test.dat")).hasContent("records");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"test.dat", "smd/inner/test.dat"})
+  @Tag("full")
+  void neverErasesAVolumeOnWhichItFoundARunningServer(String name) throws Exception {
+    Path used = directory.resolve("volumes/data/" + name);
+    Files.writeString(used, "records");
+    order("prepare 1 data=deleteFiles");
+
+    try (var _ = new LockHolder(used)) {
+      Ended ended = run("prepare");
+      PodProblem problem =
+          PodProblem.terminated(
+              ObjectNames.VOLUMES_CONTAINER, "Error", ended.code(), ended.output());
+      assertThat(problem.cause()).isEqualTo(Reason.DATA_FILE_IN_USE);
+      assertThat(problem.text()).contains(used.toString());
+    }
+    assertThat(run("prepare").code()).as("while that server restarts").isNotZero();
+    assertThat(used).hasContent("records");
+    assertThat(directory.resolve("volumes/data/.hidden")).exists();
+
+    Files.delete(directory.resolve("etc/.volume-in-use"));
+    assertThat(run("prepare").code()).as("a new pod").isZero();
+    assertThat(directory.resolve("volumes/data").toFile().list()).containsExactly("lost+found");
+  }
+
+  @Test
+  @Tag("full")
+  void keepsTheFileOfAServerThatStartsDuringTheErasure() throws Exception {
+    Path used = directory.resolve("volumes/data/test.dat");
+    replaceProgram(
+        "rmdir", "command rmdir \"$@\"; echo paused; read -r _ < " + directory + "/resume");
+    assertThat(new ProcessBuilder("mkfifo", directory + "/resume").start().waitFor()).isZero();
+    Files.delete(directory.resolve("volumes/data/smd/inner"));
+    order("prepare 1 data=deleteFiles");
+    Process process = startUntilItWaits("prepare");
+
+    try (var _ = new LockHolder(used)) {
+      write("resume", "\n");
+      assertThat(process.waitFor()).isNotZero();
+    }
+    assertThat(used).hasContent("records");
+  }
+
+  @Test
+  void deletesALinkButNotItsTarget() throws Exception {
+    write("etc/other", "records");
+    Files.createSymbolicLink(directory.resolve("volumes/data/link"), directory.resolve("etc"));
+    order("prepare 1 data=deleteFiles");
+
+    assertThat(run("prepare").code()).isZero();
+
+    assertThat(directory.resolve("volumes/data/link")).doesNotExist();
+    assertThat(directory.resolve("etc/other")).hasContent("records");
   }
 
   @Test

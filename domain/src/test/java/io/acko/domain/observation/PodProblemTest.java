@@ -68,6 +68,17 @@ class PodProblemTest {
   }
 
   @Test
+  void fileInUseIsTransientAndPermitsNoRefill() {
+    PodProblem problem =
+        server(PodProblem.NEVER_STARTED + "\n" + StartFailures.FILE_IN_USE + " /d/a");
+
+    assertThat(problem.cause()).isEqualTo(Reason.DATA_FILE_IN_USE);
+    assertThat(problem.reason()).isEqualTo(FailureReason.CONTAINER_CRASHED);
+    assertThat(problem.text()).endsWith("another server uses the data file /d/a");
+    assertThat(PodProblem.mayDependOnData(problem.cause())).isFalse();
+  }
+
+  @Test
   void openFileLimitHasItsCauseAndPermitsNoRefill() {
     PodProblem problem =
         server(

@@ -49,6 +49,7 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
           Reason.VOLUME_OUT_OF_SPACE,
           Reason.VOLUME_NOT_WRITABLE,
           Reason.METADATA_DAMAGED,
+          Reason.DATA_FILE_IN_USE,
           Reason.IMAGE_PULL_FAILED);
 
   PolicyResult evaluate() {

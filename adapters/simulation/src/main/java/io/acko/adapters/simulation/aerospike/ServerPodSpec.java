@@ -136,7 +136,7 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
       volume
           .text("persistentVolumeClaim", "claimName")
           .flatMap(claim -> store.get(pod.key().sibling(Kinds.PVC, claim)))
-          .map(claim -> claim.uid().text())
+          .map(ServerPodSpec::place)
           .or(() -> volume.text("hostPath", "path").map(path -> pod.pod().node() + ":" + path))
           .ifPresent(lasting -> names.put(volume.text("name").orElse(""), lasting));
     }
@@ -147,6 +147,20 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
       volumes.put(path, name + mount.text("subPath").map(under -> "/" + under).orElse(""));
     }
     return new VolumeMounts(volumes, pod.uid().text());
+  }
+
+  /** Returns the PVCs that the operator has told the pod to erase, named as in {@link #mounts}. */
+  List<String> volumesToErase() {
+    return Stream.of(pod.annotation(ObjectNames.VOLUME_INIT_COMMAND).orElse("").split(" ", -1))
+        .filter(word -> word.contains("="))
+        .map(word -> word.substring(0, word.indexOf('=')) + "-" + pod.key().name())
+        .flatMap(claim -> store.get(pod.key().sibling(Kinds.PVC, claim)).stream())
+        .map(ServerPodSpec::place)
+        .toList();
+  }
+
+  private static String place(StoredObject pvc) {
+    return pvc.annotation(SimulatedAerospike.SAME_DIRECTORY_AS).orElse(pvc.uid().text());
   }
 
   private List<JsonObject> mountsOfServer() {

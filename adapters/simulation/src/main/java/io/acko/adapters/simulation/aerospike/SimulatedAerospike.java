@@ -20,6 +20,7 @@ import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.PodFiles;
 import io.acko.adapters.simulation.kubernetes.ProjectedFiles;
 import io.acko.adapters.simulation.kubernetes.RefillContainer;
+import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.failure.Reading;
@@ -28,22 +29,28 @@ import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.PodProblem;
+import io.acko.domain.observation.StartFailures;
 import io.acko.domain.observation.StartupFiles;
-import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Runs a simulated Aerospike server in each pod of the simulated Kubernetes cluster. */
 public final class SimulatedAerospike implements StoreChange.Listener {
+  /**
+   * An annotation with which a scenario lets a PVC lead to the directory of another PVC, as two
+   * hand-made NFS volumes can. The value is the UID of the other PVC.
+   */
+  public static final String SAME_DIRECTORY_AS = "simulation/same-directory-as";
+
   private static final Duration FASTEST_STOP = Duration.ofMillis(100);
   private static final Duration FOR_EVER = Duration.ofSeconds(Long.MAX_VALUE);
   private static final Duration SLOWEST_STOP = Duration.ofMillis(300);
@@ -72,6 +79,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private Function<StoredObject, Duration> queue = _ -> Duration.ZERO;
   private Function<String, HostEnvironment> setHosts = _ -> HostEnvironment.GOOD;
   private long delayedQueries;
+  private BiConsumer<StoredObject, ContainerExit> failStart = (_, _) -> {};
 
   /** A running server and its info handler. */
   private record Running(ObjectKey pod, Server server, InfoHandler handler) {}
@@ -92,6 +100,17 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     this.files = new ProjectedFiles(engine);
     store.listen(files);
     store.listen(this);
+  }
+
+  /** Lets a locked data file stop the init containers and the start script of another pod. */
+  public void lockDataFiles(SimulatedKubernetes kubernetes) {
+    kubernetes.setFileLocks(locks());
+    failStart = kubernetes::failStart;
+  }
+
+  private DataFileLocks locks() {
+    return new DataFileLocks(
+        store, () -> agentPods.stream().map(AgentPod::server).filter(Server::isRunning));
   }
 
   /** Selects the servers that accept connections but never respond. */
@@ -346,20 +365,21 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private List<String> emptied(StoreChange change) {
     StoredObject pod = change.after();
     boolean now = pod.pod().volumesInitialized() && !change.before().pod().volumesInitialized();
-    return !now
-        ? List.of()
-        : Arrays.stream(pod.annotation(ObjectNames.VOLUME_INIT_COMMAND).orElse("").split(" "))
-            .filter(word -> word.contains("="))
-            .map(word -> word.substring(0, word.indexOf('=')) + "-" + pod.key().name())
-            .flatMap(claim -> store.get(pod.key().sibling(Kinds.PVC, claim)).stream())
-            .map(claim -> claim.uid().text())
-            .toList();
+    return now ? new ServerPodSpec(store, pod).volumesToErase() : List.of();
   }
 
   private void start(StoredObject pod) {
     Optional<ServerConf> conf = parseConf(pod).accepted();
     if (conf.isPresent()) {
       ServerStartParameters order = new ServerPodSpec(store, pod).order(conf.get(), machine(pod));
+      Optional<String> inUse =
+          locks().conflict(order).filter(_ -> new ServerPodSpec(store, pod).hasMigrationAgent());
+      if (inUse.isPresent()) {
+        String message = StartFailures.FILE_IN_USE + " " + inUse.get();
+        engine.addTrace("server", "refused", pod.key().name() + " " + message);
+        engine.after(Duration.ZERO, () -> failStart.accept(pod, new ContainerExit(1, message)));
+        return;
+      }
       Server server = mesh.start(order, now());
       InfoHandler handler = new InfoHandler(mesh, server, Connections.NONE);
       running.put(pod.uid().text(), new Running(pod.key(), server, handler));

@@ -4,14 +4,17 @@ import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.MigrationAgent;
+import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -50,6 +53,13 @@ final class Kubelet implements StoreChange.Listener {
   /** The UIDs of the pods whose server crashed while their Kubernetes node was unreachable. */
   private final Set<String> crashedUnnoticed = new TreeSet<>();
 
+  /** How long each pod waits if the current run of its server fails to start, by UID. */
+  private final Map<String, Duration> crashWaits = new TreeMap<>();
+
+  /** The UIDs of the pods whose init container has refused to erase a volume that was in use. */
+  private final Set<String> refusedErasure = new TreeSet<>();
+
+  private Optional<FileLocks> locks = Optional.empty();
   private Predicate<StoredObject> reachesCluster = _ -> true;
   private PodBehavior behavior = PodBehavior.HEALTHY;
   private Function<StoredObject, Optional<ContainerExit>> startupCheck = _ -> Optional.empty();
@@ -82,6 +92,18 @@ final class Kubelet implements StoreChange.Listener {
     startupCheck = server;
   }
 
+  void setFileLocks(FileLocks servers) {
+    locks = Optional.of(servers);
+  }
+
+  /** Ends the run of a container whose start script has given up before it started the server. */
+  void failStart(StoredObject seen, ContainerExit end) {
+    living(seen)
+        .filter(pod -> pod.pod().running() && pod.pod().address().equals(seen.pod().address()))
+        .ifPresent(
+            pod -> crashed(pod, end, crashWaits.getOrDefault(pod.uid().text(), FIRST_CRASH_WAIT)));
+  }
+
   void setInfoAccess(BiFunction<String, String, Optional<String>> servers) {
     info = servers;
   }
@@ -104,6 +126,8 @@ final class Kubelet implements StoreChange.Listener {
     StoredObject pod = change.after();
     if (change.kind() == StoreChange.Kind.DELETED) {
       begun.remove(pod.uid().text());
+      crashWaits.remove(pod.uid().text());
+      refusedErasure.remove(pod.uid().text());
       ending.remove(pod.uid().text());
     } else if (pod.terminating()) {
       end(pod);
@@ -153,6 +177,7 @@ final class Kubelet implements StoreChange.Listener {
               boolean timedOut = !engine.now().isBefore(since.plus(StartupFiles.OPERATOR_TIMEOUT));
               if (reachesCluster.test(pod)
                   && initContainers.haveAddresses(pod, timedOut)
+                  && !refusesErasure(pod)
                   && initContainers.prepareVolumes(
                       pod, timedOut, () -> update(pod, PodState::withVolumesPrepared))) {
                 refill(pod, new RefillRun(info, engine.now()));
@@ -160,6 +185,25 @@ final class Kubelet implements StoreChange.Listener {
                 engine.after(INIT_POLL_INTERVAL, () -> initialize(pod, since));
               }
             });
+  }
+
+  /**
+   * Returns whether the pod has found a locked file on a volume that it should erase. The pod then
+   * never starts. The model does not show the failure of that init container in the pod's status.
+   */
+  private boolean refusesErasure(StoredObject pod) {
+    if (!pod.pod().volumesInitialized() && locks.filter(all -> all.blockErasure(pod)).isPresent()) {
+      refusedErasure.add(pod.uid().text());
+    }
+    return refusedErasure.contains(pod.uid().text());
+  }
+
+  /** Returns why an authorized refill keeps the storage; empty if no file is locked. */
+  private Optional<String> lockedAgainstRefill(StoredObject pod, RefillContainer container) {
+    return container.authorizedPaths().stream()
+        .filter(path -> locks.filter(all -> all.isLocked(pod, path)).isPresent())
+        .findFirst()
+        .map(path -> "another server uses the data file " + path);
   }
 
   /**
@@ -176,6 +220,11 @@ final class Kubelet implements StoreChange.Listener {
     boolean due =
         files.configMapEntry(pod.get(), StartupFiles.REFILL_DUE, engine.now()).isPresent();
     run.poll(container.get(), due, engine.now())
+        .map(
+            report ->
+                report.equals(ObservedRefill.EMPTIED)
+                    ? lockedAgainstRefill(pod.get(), container.get()).orElse(report)
+                    : report)
         .ifPresentOrElse(
             report -> {
               update(pod.get(), state -> state.withRefillReport(report));
@@ -206,6 +255,7 @@ final class Kubelet implements StoreChange.Listener {
                 crashed(pod, end.get(), crashWait);
                 return;
               }
+              crashWaits.put(pod.uid().text(), crashWait);
               String ip = "10.0." + ++addresses / 250 + "." + (addresses % 250 + 1);
               update(
                   pod,

@@ -99,6 +99,16 @@ public final class SimulatedKubernetes {
     kubelet.setStartupCheck(server);
   }
 
+  /** Lets the init containers see which data files the servers have locked. */
+  public void setFileLocks(FileLocks servers) {
+    kubelet.setFileLocks(servers);
+  }
+
+  /** Ends this run of the pod's server container, because its start script has failed. */
+  public void failStart(StoredObject pod, ContainerExit end) {
+    kubelet.failStart(pod, end);
+  }
+
   /** Sets whether the init container of a pod reaches the running members. */
   public void setReachabilityCheck(Predicate<StoredObject> check) {
     kubelet.setReachabilityCheck(check);

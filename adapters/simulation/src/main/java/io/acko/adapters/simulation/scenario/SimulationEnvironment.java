@@ -45,6 +45,7 @@ public final class SimulationEnvironment {
     kubernetes = new SimulatedKubernetes(engine);
     aerospike = new SimulatedAerospike(engine, kubernetes.store(), servers);
     kubernetes.setStartupCheck(aerospike::startupFailure);
+    aerospike.lockDataFiles(kubernetes);
     kubernetes.setInfoAccess(aerospike::infoAt);
     kubernetes.setReachabilityCheck(aerospike::reachesCluster);
     kubernetes.setJoinCheck(aerospike::passesReadinessProbe);

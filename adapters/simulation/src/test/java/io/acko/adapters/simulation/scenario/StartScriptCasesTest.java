@@ -14,6 +14,7 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.PodProblem;
+import io.acko.domain.observation.StartFailures;
 import io.acko.domain.spec.ObjectNames;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -178,7 +179,7 @@ class StartScriptCasesTest {
       cluster.advance(Duration.ofMinutes(3));
     }
     cluster.stopOperator();
-cluster.env().kubernetes().setReachabilityCheck(_ -> false);
+    cluster.env().kubernetes().setReachabilityCheck(_ -> false);
     cluster.deletePod("demo-0-1").deletePod("demo-0-2").advance(Duration.ofMinutes(8));
 
     assertThat(cluster.env().aerospike().server(pod().key()).filter(Server::isRunning).isPresent())
@@ -290,5 +291,85 @@ cluster.env().kubernetes().setReachabilityCheck(_ -> false);
         .filter(pod -> pod.key().name().equals(POD))
         .findFirst()
         .orElseThrow();
+  }
+
+  /** The volume {@code shared} of the pod leads to the directory in which another server runs. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # case              | namespace test     | shared | in use
+          file                | /v/one/a           | one    | /v/one/a
+          other volume shared | /v/one/a           | two    |
+          one of two files    | /v/one/a, /v/two/a | two    | /v/two/a
+          shadow              | /v/tmp/a /v/one/a  | one    | /v/one/a
+          device              | /v/raw             | raw    |
+          """)
+  void scriptAndModelAgreeOnFilesInUse(String name, String test, String shared, String inUse)
+      throws Exception {
+    cluster.spec().override(spec(namespace("test", test), ""));
+    cluster.start();
+    cluster.advance(Duration.ofSeconds(30)).stopOperator();
+    Optional<String> expected =
+        Optional.ofNullable(inUse).map(path -> StartFailures.FILE_IN_USE + " " + path);
+
+    assertThat(runScriptBesideServer(shared)).as("script: " + name).isEqualTo(expected);
+
+    SharedDirectoryTest.share(cluster, shared + "-" + POD, shared + "-demo-0-1");
+    cluster.deletePod(POD);
+    cluster.advance(Duration.ofMinutes(3));
+    assertThat(pod().pod().lastTermination().map(end -> end.message()))
+        .as("model: " + name)
+        .isEqualTo(expected);
+    assertThat(cluster.env().aerospike().server(pod().key()).isEmpty())
+        .isEqualTo(expected.isPresent());
+  }
+
+  /**
+   * Runs the script in two pods that share one volume, while the server of the first pod runs.
+   * Returns why the second server does not start.
+   */
+  private Optional<String> runScriptBesideServer(String shared) throws Exception {
+    Files.createDirectories(directory.resolve("shared"));
+    Process first = startInOwnDirectory("first", shared, "echo up; read -r < /proc/$PPID/fd/0");
+    try {
+      assertThat(first.inputReader().lines().anyMatch("up"::equals)).isTrue();
+      if (startInOwnDirectory("second", shared, "exit " + SERVER_RAN).waitFor() == SERVER_RAN) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          Files.readAllLines(directory.resolve("second/message"))
+              .getLast()
+              .replace(directory + "/second", ""));
+    } finally {
+      first.getOutputStream().close();
+      first.waitFor();
+    }
+  }
+
+  private Process startInOwnDirectory(String name, String shared, String server)
+      throws IOException {
+    Path root = directory.resolve(name);
+    Files.createSymbolicLink(
+        Files.createDirectories(root.resolve("v")).resolve(shared), directory.resolve("shared"));
+    for (String volume : List.of("one", "two", "tmp")) {
+      Files.createDirectories(root.resolve("v/" + volume));
+    }
+    UnaryOperator<String> moved =
+        text ->
+            text.replaceAll("/(v|configmap|etc/aerospike)/", root + "$0")
+                .replace("/dev/termination-log", root + "/message");
+    JsonObject configMap = PodFiles.inConfigMap(cluster.env().kubernetes().store(), pod());
+    write(
+        "/" + name + "/etc/aerospike/aerospike.conf",
+        moved.apply(configMap.text("aerospike.conf").orElseThrow()));
+    // The ConfigMap has only an empty init script, so that the pod waits for no other pod.
+    write("/" + name + "/configmap/aerospike-init.sh", "");
+    String script =
+        pod().spec().list("containers").maps().getFirst().list("command").texts().get(2);
+    return new ProcessBuilder("bash", "-c", moved.apply(script), "start", "bash", "-c", server)
+        .redirectErrorStream(true)
+        .start();
   }
 }

@@ -49,6 +49,7 @@ public final class PlanSimulation {
     kubernetes = new SimulatedKubernetes(engine);
     aerospike = new SimulatedAerospike(engine, kubernetes.store());
     kubernetes.setStartupCheck(aerospike::startupFailure);
+    aerospike.lockDataFiles(kubernetes);
     kubernetes.setInfoAccess(aerospike::infoAt);
     recorder = new EventLogRecorder(engine, kubernetes.store(), cluster);
     kubernetes.store().listen(recorder);
