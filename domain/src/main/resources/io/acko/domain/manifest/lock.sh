@@ -12,8 +12,9 @@ lock_data_file() {
       return 0
     fi
     code=0
-    # The call hangs if the lock service of an NFS server does not respond.
-    error=`timeout 10 flock -n "$descriptor" 2>&1` || code=$?
+    # The call hangs if the lock service of an NFS server does not respond. It gets the file as its
+    # input, because BusyBox's timeout leaves a process behind that keeps all other descriptors.
+    error=`timeout 10 flock -n 0 <&"$descriptor" {descriptor}>&- 2>&1` || code=$?
     # BusyBox ends with 1 after any error, but a conflict is the only one without a message.
     if [[ $code == 1 && -z $error ]]; then return 1; fi
     if [[ $code != 0 ]]; then
