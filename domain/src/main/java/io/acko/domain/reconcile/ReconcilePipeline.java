@@ -118,8 +118,10 @@ final class ReconcilePipeline {
         // Later policies wait for migrations. Their waits must not block this policy, which speeds
         // up those migrations.
         plan.addProtective(new MigrationSpeedPolicy());
-        // This runs before every policy that can wait for such a pod.
-        replaceLostPodOrOrphan(plan);
+        // This runs before every policy that can wait for the lost pod.
+        replaceLostPod(plan);
+        // An orphan stalls the cluster, so the checks of a newer spec must not delay its repair.
+        plan.addAccepted(ReplicationFactorPolicy::repairOutdatedOrphan, FINALIZER, PDB, FENCE);
         prepare(plan);
         converge(plan);
         if (plan.holdsUpStatefulSets()) {
@@ -139,7 +141,7 @@ final class ReconcilePipeline {
       case BLOCKED -> {
         plan.add(DELETION_PROTECTION);
         protect(plan);
-        replaceLostPodOrOrphan(plan);
+        replaceLostPod(plan);
         repair(plan);
         publishMinimum(plan);
       }
@@ -177,9 +179,8 @@ final class ReconcilePipeline {
     plan.addProtective(new LateWriteFencingPolicy());
   }
 
-  private static void replaceLostPodOrOrphan(PlanBuilder plan) {
+  private static void replaceLostPod(PlanBuilder plan) {
     plan.addAccepted(new LostPodPolicy(), FINALIZER, PDB, FENCE);
-    plan.addAccepted(ReplicationFactorPolicy::repairOutdatedOrphan, FINALIZER, PDB, FENCE);
   }
 
   /**

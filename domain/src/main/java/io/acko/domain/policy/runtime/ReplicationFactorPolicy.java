@@ -78,7 +78,7 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
 
   /**
    * Ends the stall that a server with an old factor causes. Client writes can fail during that
-   * stall, so this repair runs even if the current spec has failed or waits.
+   * stall, so this repair runs even while a newer spec waits.
    *
    * <p>While a safety check fails, the result is not a wait, because a wait would block the changes
    * that can make the check pass. {@link #evaluate} reports the check.

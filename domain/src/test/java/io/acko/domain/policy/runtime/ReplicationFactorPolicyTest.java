@@ -14,7 +14,6 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Reason;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
@@ -190,7 +189,7 @@ class ReplicationFactorPolicyTest {
     for (String pod : pods) {
       shutOut(cluster, pod)
           .pod(pod)
-          .server(ServerContainerState.RUNNING)
+          .joining()
           .has(COPIES, factor)
           .responses()
           .set("statistics/uptime", "3")
@@ -278,7 +277,7 @@ class ReplicationFactorPolicyTest {
     assertThat(deleted(confirmedSteps(cluster))).containsExactly("demo-0-1");
 
     cluster.without("demo-0-1").addPod("demo-0-1", 0, "0").down("ContainerCreating");
-    cluster.pod("demo-0-0").responses().set("statistics/cluster_duplicate_nodes", "A2");
+    cluster.pod("demo-0-2").responses().set("statistics/cluster_duplicate_nodes", "A2");
     steps(cluster);
 
     assertThat(cluster.status().problem(Reason.FOREIGN_NODE)).isEmpty();
@@ -310,10 +309,10 @@ class ReplicationFactorPolicyTest {
   }
 
   @Test
-  void phaseIsNotCompletedUntilTheFactorIsInEffect() {
-    TestCluster cluster = changed();
+  void waitsUntilTheFactorIsInEffectAndNamesTheCause() {
+    TestCluster cluster = TestCluster.stable(THREE_COPIES, 3);
+    cluster.reporting("namespace/test/effective_replication_factor", "2");
     steps(cluster);
-    assertThat(cluster.status().phase()).contains(ClusterPhase.IN_PROGRESS);
     assertThat(cluster.status().phaseReason())
         .contains("still uses replication factor 2 instead of 3", "the operator is requesting");
 

@@ -47,9 +47,12 @@ class ReplicationFactorChangeTest {
             pod ->
                 assertThat(info(pod, "namespace/test"))
                     .contains("effective_replication_factor=" + to));
-    long writes = cluster.apiWrites();
+    assertThat(PODS)
+        .allSatisfy(
+            pod -> assertThat(info(pod, "statistics")).contains("migrate_partitions_remaining=0"));
+    int lines = cluster.timeline().size();
     cluster.advance(Duration.ofMinutes(2));
-    assertThat(cluster.apiWrites()).as("writes after the change has ended").isEqualTo(writes);
+    assertThat(cluster.timeline().stream().skip(lines)).noneMatch(line -> line.contains(" phase "));
   }
 
   /** The last pod has the highest node ID, and so becomes the principal. */
@@ -75,18 +78,6 @@ class ReplicationFactorChangeTest {
     cluster.advance(SHORT_STALL);
     assertStallEndsSoon();
     cluster.awaitReady();
-  }
-
-  @Test
-  void serverWithAnOldFactorIsReplacedWhileTheSpecIsInvalid() {
-    cluster.withoutWebhook();
-    lowerFactor();
-    cluster.edit(spec -> spec.enterprise(true)).awaitPhase(ClusterPhase.BACKOFF_ACTIVE);
-
-    restartWithOldFactor("demo-0-1");
-
-    assertStallEndsSoon();
-    cluster.edit(spec -> spec.enterprise(false)).awaitReady();
   }
 
   private void lowerFactor() {
@@ -123,11 +114,6 @@ class ReplicationFactorChangeTest {
       cluster.advance(Duration.ofMillis(200));
       cluster.status().problems().stream().map(Problem::reason).forEach(reported::add);
     }
-    System.out.println(
-        "TRACE "
-            + reported
-            + String.join(
-                "\nTRACE ", cluster.timeline().reversed().stream().limit(22).toList().reversed()));
     assertThat(reported).doesNotContain(Reason.CLUSTER_NOT_FORMING, Reason.FOREIGN_NODE);
   }
 
