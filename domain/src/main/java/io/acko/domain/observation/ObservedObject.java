@@ -26,6 +26,13 @@ public record ObservedObject(
     return body.text("metadata", "creationTimestamp").map(Instant::parse);
   }
 
+  /** Returns whether this object was created before the other one; false if a time is unknown. */
+  public boolean isOlderThan(ObservedObject other) {
+    return creationTime()
+        .flatMap(created -> other.creationTime().filter(created::isBefore))
+        .isPresent();
+  }
+
   public Optional<String> annotation(String name) {
     return body.text("metadata", "annotations", name);
   }

@@ -67,17 +67,11 @@ final class AssumedHolders {
     List<String> pods = new ArrayList<>();
     for (RackStatefulSet set : context.topology().statefulSets()) {
       set.pods().stream()
-          .filter(pod -> pvcsOf(observed, pod).stream().anyMatch(pvc -> isOlder(pvc, set.object())))
+          .filter(
+              pod -> pvcsOf(observed, pod).stream().anyMatch(pvc -> pvc.isOlderThan(set.object())))
           .forEach(pods::add);
     }
     return pods.isEmpty() ? Optional.empty() : Optional.of(snapshot(context, pods, pods.size()));
-  }
-
-  private static boolean isOlder(ObservedObject pvc, ObservedObject statefulSet) {
-    return statefulSet
-        .creationTime()
-        .flatMap(created -> pvc.creationTime().filter(created::isAfter))
-        .isPresent();
   }
 
   /**

@@ -61,15 +61,9 @@ public final class UnusedStorageSteps {
     // Only a PVC that is older than the StatefulSet counts as outdated. A newer PVC was created
     // from the StatefulSet's templates, and differs only in values that Kubernetes has defaulted.
     boolean hasOlderPvc =
-        storage.outdatedPvcs().stream().anyMatch(pvc -> isOlder(pvc, set.object()));
+        storage.outdatedPvcs().stream().anyMatch(pvc -> pvc.isOlderThan(set.object()));
     boolean hasOtherTemplates =
         storage.differsFrom(set) && !StatefulSetPolicy.hasMutatedClaims(context, rack, set);
     return hasOlderPvc || hasOtherTemplates ? List.of(set.object()) : List.of();
-  }
-
-  private static boolean isOlder(ObservedObject pvc, ObservedObject set) {
-    return pvc.creationTime()
-        .flatMap(created -> set.creationTime().filter(created::isBefore))
-        .isPresent();
   }
 }

@@ -55,6 +55,7 @@ public final class Kinds {
   static final Set<String> WITH_CREATION_TIME =
       Set.of(
           PVC,
+          STATEFUL_SET,
           JOB,
           BackupKind.BACKUP.kind(),
           BackupKind.RESTORE.kind(),

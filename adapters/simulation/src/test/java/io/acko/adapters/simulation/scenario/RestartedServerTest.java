@@ -41,6 +41,7 @@ class RestartedServerTest {
     crash();
 
     assertThat(threshold()).contains("60");
+    cluster.await(() -> server().orElseThrow().isOpen());
     assertThat(cluster.env().aerospike().info(key(), "log/0/hb")).contains("hb:WARNING");
     if (!operatorRuns) {
       cluster.startOperator();
