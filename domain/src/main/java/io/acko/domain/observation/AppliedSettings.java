@@ -35,8 +35,14 @@ public record AppliedSettings(String file, String runId, List<Setting> settings)
   /** The first word of the annotation. */
   public static final String FILE = "file";
 
-  /** A line of the annotation. The start script accepts the same characters. */
-  private static final Pattern LINE = Pattern.compile("([-\\w$/]+) ([-a-z0-9]+) ([-\\w=,.]+)");
+  /** The {@link #runId} of values that were recorded while the pod's server was not ready. */
+  public static final String NO_RUN = "none";
+
+  /**
+   * A line of the annotation. The start script accepts the same characters, so that a value can
+   * neither name a path nor open a section.
+   */
+  private static final Pattern LINE = Pattern.compile("([^ ]+) ([-a-z0-9]+) ([-\\w=,.]+)");
 
   /**
    * One line of {@code aerospike.conf}.
@@ -92,6 +98,11 @@ public record AppliedSettings(String file, String runId, List<Setting> settings)
     Stream<Setting> kept =
         settings.stream().filter(old -> newer.stream().noneMatch(old::isSameParameterAs));
     return new AppliedSettings(file, runId, Stream.concat(kept, newer.stream()).toList());
+  }
+
+  /** Returns these settings with another {@link #runId}. */
+  public AppliedSettings seenIn(String run) {
+    return new AppliedSettings(file, run, settings);
   }
 
   /** Returns the value of the annotation {@link ObjectNames#APPLIED_SETTINGS}. */

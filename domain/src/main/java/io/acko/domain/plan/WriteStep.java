@@ -209,8 +209,7 @@ public sealed interface WriteStep {
    *
    * @param configHash the hash of the configuration that the pod now has
    * @param settings all values that the pod's server must get at its next start
-   * @param avoidsRestart whether the pod has the whole change. If false, it has only the settings
-   *     that its restart depends on
+   * @param avoidsRestart whether the pod has the whole change. If false, the pod stays outdated
    */
   record RecordSettings(
       String pod,

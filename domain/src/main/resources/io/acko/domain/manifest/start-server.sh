@@ -60,7 +60,7 @@ replace() {
 
 # The operator records the settings that it has changed without a restart in an annotation.
 take_applied_settings() {
-  local word file copied line valid='^([-_$/A-Za-z0-9]+) ([-a-z0-9]+) ([-_=,.A-Za-z0-9]+)$'
+  local word file copied line valid='^([^ ]+) ([-a-z0-9]+) ([-_=,.A-Za-z0-9]+)$'
   read -r copied < "$conf.hash"
   read -r word file
   # After a reboot, the init container may have copied a newer file.
@@ -116,9 +116,9 @@ print_changed_file() {
   set -f
   while IFS= read -r line; do
     # shellcheck disable=SC2206 # split without a here-string, which can need a writable /tmp
-    words=($line)
+    words=(${line%%#*})
     indentation=${line%%[!$'\t']*}$'\t'
-    if [[ $line == *' {' ]]; then
+    if ((${#words[@]} > 1)) && [[ ${words[-1]} == '{' ]]; then
       outer+=("$section")
       case $section in
         .) section=${words[0]} ;;

@@ -82,6 +82,7 @@ class LostHistoryTest {
   @Test
   void memberWhosePvcIsGoneHasNoRecordsButOneWithAnUnboundPvcHas() {
     TestCluster cluster = restore(stable(3, 2));
+    cluster.withoutObject(cluster.observed().names().statefulSet(0));
     loseVolume(cluster, "demo-0-2");
     cluster.withObject(changed(pvc(cluster, "demo-0-1"), "{status: {phase: Pending}}"));
 

@@ -128,6 +128,7 @@ class ServerStartScriptTest {
   void eachStartTakesTheSettingsThatWereAppliedToItsFile() throws Exception {
     String original =
         """
+        # service {
         logging {
         \tfile /log {
         \t\tcontext any info
@@ -136,7 +137,7 @@ class ServerStartScriptTest {
         \t\tcontext any info
         \t}
         }
-        namespace a$b {
+        namespace a.$b {
         \tdefault-ttl 1
         \tset s {
         \t\tdefault-ttl 2
@@ -152,10 +153,10 @@ class ServerStartScriptTest {
         """
         file 5eed
         logging/1 context any=warning,hb=debug
-        namespace/a$b default-ttl 60
-        namespace/a$b/storage-engine evict-used-pct 60
-        namespace/a$b/storage-engine file /etc/passwd
-        namespace/a$b/geo2dsphere-within max-cells 9
+        namespace/a.$b default-ttl 60
+        namespace/a.$b/storage-engine evict-used-pct 60
+        namespace/a.$b/storage-engine file /etc/passwd
+        namespace/a.$b/geo2dsphere-within max-cells 9
         """);
 
     Files.writeString(directory.resolve("aerospike.conf.hash"), "newer\n");
@@ -168,6 +169,7 @@ class ServerStartScriptTest {
       assertThat(conf)
           .hasContent(
               """
+              # service {
               logging {
               \tfile /log {
               \t\tcontext any info
@@ -177,7 +179,7 @@ class ServerStartScriptTest {
               \t\tcontext hb debug
               \t}
               }
-              namespace a$b {
+              namespace a.$b {
               \tdefault-ttl 60
               \tset s {
               \t\tdefault-ttl 2

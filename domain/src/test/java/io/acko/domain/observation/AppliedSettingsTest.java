@@ -56,6 +56,8 @@ class AppliedSettingsTest {
         + " namespace/a/storage-engine evict-used-pct 60",
     "set-config:context=namespace;namespace=a;geo2dsphere-within-max-cells=9,"
         + " namespace/a/geo2dsphere-within max-cells 9",
+    "set-config:context=namespace;namespace=a.b/c;evict-used-pct=60,"
+        + " namespace/a.b/c/storage-engine evict-used-pct 60",
     "log-set:id=1;any=info, logging/1 context any=info"
   })
   void recordsEachKindOfSettingAsALineOfTheFileAndReadsItBack(String command, String line) {

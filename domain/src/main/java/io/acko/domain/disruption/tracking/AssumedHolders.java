@@ -11,9 +11,9 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.topology.RackStatefulSet;
-import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.StableClusterSnapshot;
 import io.acko.domain.status.StorageSnapshot;
 import java.util.ArrayList;
@@ -113,13 +113,19 @@ final class AssumedHolders {
         copies <= 1 && pods.size() > 1 ? pods : List.of());
   }
 
-  /** Returns the UID of each PVC that the pod should have. A PVC that is gone counts as emptied. */
+  /**
+   * Returns the UID of each PVC of the pod. If a PVC with data files is gone, it counts as emptied.
+   */
   private static SortedMap<String, String> pvcUids(ObservedCluster observed, String pod) {
+    ObjectNames names = observed.names();
     SortedMap<String, String> uids = new TreeMap<>();
-    RackTopology.of(observed).statefulSets().stream()
-        .filter(set -> pod.startsWith(set.name() + "-"))
-        .flatMap(RackStatefulSet::pvcTemplateNames)
-        .forEach(volume -> uids.put(ObjectNames.pvc(volume, pod).name(), StorageSnapshot.EMPTIED));
+    observed.spec().racks().stream()
+        .filter(rack -> pod.startsWith(names.statefulSet(rack.id()).name() + "-"))
+        .flatMap(rack -> NamespaceStorage.of(observed.spec(), rack, names).stream())
+        .filter(namespace -> namespace.lossOnRestart().isEmpty())
+        .flatMap(namespace -> namespace.files().stream())
+        .map(file -> ObjectNames.pvc(file.volume(), pod).name())
+        .forEach(pvc -> uids.put(pvc, StorageSnapshot.EMPTIED));
     pvcsOf(observed, pod).forEach(pvc -> uids.put(pvc.ref().name(), pvc.uid().text()));
     return uids;
   }

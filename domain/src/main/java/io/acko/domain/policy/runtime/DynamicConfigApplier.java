@@ -2,6 +2,8 @@ package io.acko.domain.policy.runtime;
 
 import static io.acko.domain.json.ImmutableSortedMap.mapValues;
 
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.diff.ExpectedConfig;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AppliedSettings;
@@ -9,9 +11,12 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.state.dynamicconfig.ConfigUpdate;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan.Target;
 import io.acko.domain.state.dynamicconfig.DynamicSetting;
@@ -24,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Applies a dynamic configuration change to the running Aerospike nodes. */
 record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
@@ -144,7 +150,76 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
   }
 
   private List<WriteStep> recordSettings() {
-    return plan.targets().values().stream().flatMap(target -> record(target).stream()).toList();
+    // The unready pods come first, because the plan ends once the targets have their new hash.
+    return Stream.concat(
+            context.spec().racks().stream().flatMap(this::recordForUnreadyPods),
+            plan.targets().values().stream().flatMap(target -> record(target).stream()))
+        .toList();
+  }
+
+  /**
+   * Records the values that the other servers have accepted on the pods that are down or still
+   * joining. Such a server could otherwise run for a long time with an old eviction threshold, and
+   * make all servers evict records. {@link RestartedServerPolicy} sends the values if it runs
+   * already. The pod keeps its configuration hash, so a pod that keeps failing is still replaced.
+   */
+  private Stream<WriteStep> recordForUnreadyPods(Rack rack) {
+    List<DynamicSetting> accepted =
+        plan.targets().values().stream()
+            .flatMap(target -> target.settings().stream())
+            // After a revert, the operator could not tell that a log level has to be set back.
+            .filter(setting -> !setting.isLogLevel())
+            .toList();
+    List<ObservedPod> unready =
+        context.observed().pods().stream()
+            .filter(pod -> pod.rack() == rack.id() && !pod.isServerReady() && !pod.terminating())
+            .toList();
+    if (unready.isEmpty()) {
+      return Stream.empty();
+    }
+    Map<String, ConfigUpdate> updates =
+        ConfigUpdate.of(context.resource(), context.spec(), rack, unready);
+    List<WriteStep> steps = new ArrayList<>();
+    for (ObservedPod pod : unready) {
+      List<DynamicSetting> settings =
+          neededBy(pod, rack, Optional.ofNullable(updates.get(pod.name()))).stream()
+              .filter(accepted::contains)
+              .distinct()
+              .toList();
+      if (!DynamicSetting.appliedTo(pod).containsAll(settings)) {
+        steps.add(
+            new WriteStep.RecordSettings(
+                pod.name(),
+                pod.revision().configHash(),
+                DynamicSetting.record(context.spec(), pod, settings).seenIn(AppliedSettings.NO_RUN),
+                /* avoidsRestart= */ false,
+                WritePrecondition.of(pod)));
+      }
+    }
+    return steps.stream();
+  }
+
+  /**
+   * Returns the values of the spec that an unready pod lacks, except those that belong to a static
+   * change. That includes values that replace those of an earlier edit, which the pod has missed
+   * too.
+   */
+  private List<DynamicSetting> neededBy(ObservedPod pod, Rack rack, Optional<ConfigUpdate> update) {
+    List<DynamicSetting> needed = new ArrayList<>();
+    update
+        .flatMap(one -> DynamicConfigPlan.settings(context.observed(), one, one.avoidsRestart()))
+        .ifPresent(needed::addAll);
+    ServerConfig desired = ServerConfig.of(context.spec(), rack);
+    if (update.filter(ConfigUpdate::avoidsRestart).isPresent()
+        || pod.runningHash().equals(desired.hash(context.names()))) {
+      ExpectedConfig expected =
+          context
+              .cache()
+              .get(new Computation.ExpectedValues(context.spec(), rack, context.names()));
+      DynamicSetting.appliedTo(pod)
+          .forEach(old -> old.withValueOf(expected).ifPresent(needed::add));
+    }
+    return needed;
   }
 
   /**
@@ -153,9 +228,6 @@ record DynamicConfigApplier(ReconcileContext context, DynamicConfigPlan plan) {
    */
   private Optional<WriteStep> record(Target target) {
     ObservedPod pod = target.pod();
-    if (pod.containers().containerRunId().isEmpty()) {
-      return Optional.empty();
-    }
     AppliedSettings settings = DynamicSetting.record(context.spec(), pod, target.settings());
     if (!target.avoidsRestart()
         && pod.containers().appliedSettings().equals(Optional.of(settings))) {

@@ -1,6 +1,7 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.ReconcileMode;
@@ -171,7 +172,10 @@ final class PodStatusCalculator {
 
   /** Returns whether the running Aerospike node has values that were changed dynamically. */
   private static boolean hasDynamicChanges(ObservedPod pod) {
-    return pod.containers().appliedSettings().isPresent();
+    return pod.containers()
+        .appliedSettings()
+        .filter(applied -> !applied.runId().equals(AppliedSettings.NO_RUN))
+        .isPresent();
   }
 
   /** Records the restart once the pod has been replaced, and keeps it afterwards. */

@@ -163,20 +163,15 @@ public record DynamicSetting(
         .toList();
   }
 
-  /**
-   * Returns the pod's applied settings together with these newer ones. The pod's server container
-   * must have run.
-   */
+  /** Returns the pod's applied settings together with these newer ones. */
   public static AppliedSettings record(
       ClusterSpec spec, ObservedPod pod, List<DynamicSetting> newer) {
     ParameterTable table = ParameterTable.of(ServerVersion.ofImage(spec.image()));
-    String runId = pod.containers().containerRunId().orElseThrow();
+    String runId = pod.containers().containerRunId().orElse(AppliedSettings.NO_RUN);
     return pod.containers()
         .appliedSettings()
         // The run ID stays if there are earlier values, because this run may still lack those.
-        .map(
-            old ->
-                old.settings().isEmpty() ? new AppliedSettings(old.file(), runId, List.of()) : old)
+        .map(old -> old.settings().isEmpty() ? old.seenIn(runId) : old)
         .orElseGet(() -> new AppliedSettings(pod.runningHash(), runId, List.of()))
         .with(newer.stream().map(setting -> setting.inFile(table)).toList());
   }
@@ -200,16 +195,20 @@ public record DynamicSetting(
 
   /** The reverse of {@link #inFile}; empty for a section that has no dynamic settings. */
   private static Optional<DynamicSetting> of(AppliedSettings.Setting line) {
-    String[] path = line.section().split("/", -1);
-    String second = path.length > 1 ? path[1] : "";
+    String[] path = line.section().split("/", 2);
+    String rest = path.length > 1 ? path[1] : "";
     String assignment = line.name() + "=" + line.value();
-    String geoPrefix = line.section().endsWith("/" + GEO) && path.length > 2 ? GEO + "-" : "";
     return switch (path[0]) {
       case "service" -> parse("set-config:context=service;" + assignment);
-      case "network" -> parse("set-config:context=network;" + second + "." + assignment);
+      case "network" -> parse("set-config:context=network;" + rest + "." + assignment);
       case "namespace" ->
-          parse("set-config:context=namespace;namespace=" + second + ";" + geoPrefix + assignment);
-      case "logging" -> parse("log-set:id=" + second + ";" + line.value());
+          parse(
+              "set-config:context=namespace;namespace=%s;%s%s"
+                  .formatted(
+                      rest.replaceFirst("/(storage-engine|" + GEO + ")$", ""),
+                      rest.endsWith("/" + GEO) ? GEO + "-" : "",
+                      assignment));
+      case "logging" -> parse("log-set:id=" + rest + ";" + line.value());
       default -> Optional.empty();
     };
   }

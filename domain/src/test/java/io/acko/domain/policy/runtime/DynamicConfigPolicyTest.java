@@ -13,6 +13,7 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.AppliedSettings;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
@@ -21,6 +22,7 @@ import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectRef;
+import io.acko.domain.state.dynamicconfig.DynamicSetting;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DynamicConfigPolicyTest {
   private static final String FILES = "set-config:context=service;proto-fd-max=";
@@ -502,6 +505,26 @@ class DynamicConfigPolicyTest {
     runScenario(cluster, 4);
     assertThat(ofKind(WriteStep.RestartPod.class)).isEmpty();
     assertThat(cluster.pod("demo-0-1").setting(FILES)).isEqualTo("20000");
+  }
+
+  @ParameterizedTest(name = "rejected: {0}")
+  @ValueSource(booleans = {false, true})
+  void podThatIsNotReadyGetsOnlyAnAcceptedValueRecorded(boolean rejected) {
+    TestCluster cluster = wanting(world(true));
+    String hash = cluster.observed().pod("demo-0-2").orElseThrow().runningHash();
+    cluster.pod("demo-0-2").server(ServerContainerState.RUNNING);
+    if (rejected) {
+      refusing.add("demo-0-0");
+    }
+
+    runScenario(cluster, 8);
+
+    ObservedPod pod = cluster.observed().pod("demo-0-2").orElseThrow();
+    assertThat(DynamicSetting.appliedTo(pod))
+        .map(DynamicSetting::value)
+        .isEqualTo(rejected ? List.of() : List.of("20000"));
+    assertThat(pod.hasRestartedSinceItsSettings()).as("still to be sent").isEqualTo(!rejected);
+    assertThat(pod.runningHash()).isEqualTo(hash);
   }
 
   /** The pods have got 20000 ahead of a restart, and the spec has 15000 again. */

@@ -239,7 +239,7 @@ public final class PlanPrinter {
       case WriteStep.RecordSettings(String pod, _, _, boolean avoidsRestart, _) ->
           avoidsRestart
               ? "record that pod " + pod + " runs with the new configuration"
-              : "record the settings that pod " + pod + " has got ahead of its restart";
+              : "record the settings that pod " + pod + " gets at each start of its server";
       case WriteStep.Annotate(var target, String annotation, String value, _) ->
           "annotate " + target + ": " + annotation + "=" + value;
       case WriteStep.PatchPod patch -> "update the labels and annotations of " + patch.target();

@@ -63,6 +63,27 @@ class RestartedServerTest {
         .contains("0");
   }
 
+  @ParameterizedTest(name = "reverted: {0}")
+  @ValueSource(booleans = {false, true})
+  void serverThatWasDownDuringTheChangeStartsWithTheLatestValue(boolean reverted) {
+    spec.protoFdMax(15_000);
+    cluster.start();
+    Server before = server().orElseThrow();
+    new NodeFaults(cluster.env())
+        .reboot(cluster.env().kubernetes().store().get(key()).orElseThrow(), Duration.ofMinutes(4));
+    cluster.advance(Duration.ofMinutes(1));
+    cluster.edit(_ -> spec.protoFdMax(20_000)).advance(Duration.ofMinutes(1));
+    if (reverted) {
+      cluster.edit(_ -> spec.protoFdMax(15_000)).advance(Duration.ofMinutes(1));
+    }
+    cluster.stopOperator();
+
+    cluster.await(() -> server().filter(now -> !now.equals(before)).isPresent());
+
+    assertThat(server().orElseThrow().settings().service().get("proto-fd-max"))
+        .contains(reverted ? "15000" : "20000");
+  }
+
   @Test
   void crashDoesNotBringBackALimitThatWasReverted() {
     raiseThresholdAheadOfRestart();
