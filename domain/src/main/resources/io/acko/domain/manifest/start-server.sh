@@ -61,7 +61,7 @@ replace() {
 # The operator records the settings that it has changed without a restart in an annotation.
 take_applied_settings() {
   local word file copied line valid='^([^ ]+) ([-a-z0-9]+) ([-_=,.A-Za-z0-9]+)$'
-  read -r copied < "$conf.hash"
+  read -r copied < /etc/aerospike/aerospike.conf.hash
   read -r word file
   # After a reboot, the init container may have copied a newer file.
   [[ $word == __FILE_WORD__ && $file == "${copied:-}" ]] || return 0

@@ -1,13 +1,12 @@
 package io.acko.adapters.simulation.aerospike.conf;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Replaces settings in the text of {@code aerospike.conf}, like the server's start script. A
@@ -16,12 +15,17 @@ import java.util.TreeSet;
 final class ConfEdits {
   private static final String GEO = "geo2dsphere-within";
 
-  /** The new values, by section and then by the name of the setting. */
-  private final Map<String, Map<String, List<String>>> bySection = new TreeMap<>();
+  private record Edit(String section, String name, List<String> values) {}
+
+  private final List<Edit> edits = new ArrayList<>();
 
   /** Replaces all lines of a setting with one line for each value. */
   void replace(String section, String name, List<String> values) {
-    bySection.computeIfAbsent(section, _ -> new LinkedHashMap<>()).put(name, values);
+    edits.add(new Edit(section, name, values));
+  }
+
+  private Stream<Edit> in(String section) {
+    return edits.stream().filter(edit -> edit.section().equals(section));
   }
 
   String applyTo(String text) {
@@ -44,11 +48,11 @@ final class ConfEdits {
         out.append(line).append('\n').append(linesOf(inner, open.size()));
       } else if (words[0].equals("}") && !open.isEmpty()) {
         String geo = open.removeLast() + "/" + GEO;
-        if (bySection.containsKey(geo) && !seen.contains(geo)) {
+        if (in(geo).findAny().isPresent() && !seen.contains(geo)) {
           out.append("\t" + GEO + " {\n").append(linesOf(geo, 2)).append("\t}\n");
         }
         out.append(line).append('\n');
-      } else if (!bySection.getOrDefault(section, Map.of()).containsKey(words[0])) {
+      } else if (in(section).noneMatch(edit -> edit.name().equals(words[0]))) {
         out.append(line).append('\n');
       }
     }
@@ -57,9 +61,9 @@ final class ConfEdits {
 
   private String linesOf(String section, int depth) {
     StringBuilder lines = new StringBuilder();
-    for (var setting : bySection.getOrDefault(section, Map.of()).entrySet()) {
-      for (String value : setting.getValue()) {
-        lines.repeat('\t', depth).append(setting.getKey()).append(' ').append(value).append('\n');
+    for (Edit edit : in(section).toList()) {
+      for (String value : edit.values()) {
+        lines.repeat('\t', depth).append(edit.name()).append(' ').append(value).append('\n');
       }
     }
     return lines.toString();
