@@ -1,8 +1,6 @@
 package io.acko.domain.policy.runtime;
 
-import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.api.Provisional;
-import io.acko.domain.disruption.facts.AbsentMembers;
 import io.acko.domain.disruption.facts.RevertedSetting;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.AppliedSettings;
@@ -177,7 +175,7 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
     // Pods change their migration settings temporarily to pause or speed up migrations. Such a
     // value must not be mistaken for the new value, or recorded as the value to roll back to.
     List<String> temporary =
-        plan.changesMigrationSpeed() ? withTemporarySettings(context) : List.of();
+        plan.changesMigrationSpeed() ? SetConfigSteps.withTemporarySettings(context) : List.of();
     if (!temporary.isEmpty()) {
       return Optional.of(
           PolicyResult.waitFor(
@@ -193,33 +191,5 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
   private static boolean isSuperseded(
       Optional<DynamicConfigPlan> plan, DynamicConfigRollout rollout) {
     return plan.filter(desired -> desired.changeHash().equals(rollout.configHash())).isEmpty();
-  }
-
-  /**
-   * Returns the pods that have temporarily changed their migration settings. Values that pause
-   * migrations count as temporary only while a member is absent. With all members present, such
-   * values come from an earlier spec, so a wait for them to change would never end.
-   */
-  static List<String> withTemporarySettings(ReconcileContext context) {
-    int members = context.safety().members().size();
-    // A terminating pod begins its hold while its server is still a member.
-    boolean hasAbsentMember =
-        AbsentMembers.of(context.safety()).isPresent()
-            || context.observed().pods().stream().anyMatch(ObservedPod::terminating);
-    return context.observed().pods().stream()
-        .filter(ObservedPod::hasMigrationAgent)
-        .map(ObservedPod::name)
-        .filter(
-            pod ->
-                context
-                    .observed()
-                    .node(pod)
-                    .map(
-                        node ->
-                            node.migrationRequest().isPresent()
-                                || (MigrationRequest.isHeld(node.service().config())
-                                    && (hasAbsentMember || !node.membership().size().is(members))))
-                    .is(true))
-        .toList();
   }
 }

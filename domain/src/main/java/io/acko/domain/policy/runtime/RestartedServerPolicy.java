@@ -90,7 +90,7 @@ public final class RestartedServerPolicy implements ReconcilePolicy {
             .isPresent();
     return isInRollout
         || (MigrationRequest.PARAMETERS.contains(setting.name())
-            && DynamicConfigPolicy.withTemporarySettings(context).contains(pod.name()));
+            && SetConfigSteps.withTemporarySettings(context).contains(pod.name()));
   }
 
   private static List<WriteStep> send(

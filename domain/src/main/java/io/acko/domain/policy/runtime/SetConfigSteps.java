@@ -1,8 +1,11 @@
 package io.acko.domain.policy.runtime;
 
 import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.aerospike.info.MigrationRequest;
+import io.acko.domain.disruption.facts.AbsentMembers;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -135,5 +138,33 @@ final class SetConfigSteps {
         ? PolicyResult.waitFor(
             Reason.APPLYING_DYNAMIC_CONFIG, "The Aerospike nodes are unreachable", LATER)
         : new PolicyResult.Apply(steps, tried, tried);
+  }
+
+  /**
+   * Returns the pods that have temporarily changed their migration settings. Values that pause
+   * migrations count as temporary only while a member is absent. With all members present, such
+   * values come from an earlier spec, so a wait for them to change would never end.
+   */
+  static List<String> withTemporarySettings(ReconcileContext context) {
+    int members = context.safety().members().size();
+    // A terminating pod begins its hold while its server is still a member.
+    boolean hasAbsentMember =
+        AbsentMembers.of(context.safety()).isPresent()
+            || context.observed().pods().stream().anyMatch(ObservedPod::terminating);
+    return context.observed().pods().stream()
+        .filter(ObservedPod::hasMigrationAgent)
+        .map(ObservedPod::name)
+        .filter(
+            pod ->
+                context
+                    .observed()
+                    .node(pod)
+                    .map(
+                        node ->
+                            node.migrationRequest().isPresent()
+                                || (MigrationRequest.isHeld(node.service().config())
+                                    && (hasAbsentMember || !node.membership().size().is(members))))
+                    .is(true))
+        .toList();
   }
 }
