@@ -40,6 +40,8 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Disruption;
+import io.acko.domain.status.Journal;
 import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.Reason;
 import io.acko.domain.status.Refill;
@@ -54,6 +56,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests where the operator believes the records are, and what follows from that belief. */
@@ -457,9 +460,13 @@ class RecordHoldersTest {
     assertThat(emptied(cluster, "test")).isEqualTo(pods("2"));
   }
 
-  @Test
-  void removedPodReturnsIfAnotherPodLosesItsVolumeDuringTheCopy() {
+  @ParameterizedTest(name = "the status shows the removal as {0}")
+  @EnumSource(names = {"STARTED", "RECORDED"})
+  void removedPodReturnsIfAnotherPodLosesItsVolumeDuringTheCopy(Disruption.Stage stage) {
     TestCluster cluster = scalingDown(true);
+    Disruption removal = cluster.operatorState().journal().scaleDown().orElseThrow();
+    cluster.operatorState(
+        cluster.operatorState().withJournal(_ -> new Journal(List.of(removal.withStage(stage)))));
     loseVolume(withoutCluster(cluster.without("demo-0-1")), "demo-0-1");
 
     assertThat(required(cluster)).isEqualTo(new RequiredMembers(pods("0 2"), 2));

@@ -1,6 +1,7 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.disruption.facts.RestartDowntime;
+import io.acko.domain.disruption.tracking.DisruptionProgress;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ClusterEvent.Severity;
@@ -8,9 +9,11 @@ import io.acko.domain.state.storage.DeletedRecords;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.DynamicConfigRollout;
+import io.acko.domain.status.Journal;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import io.acko.domain.status.ScaleDownRollback;
@@ -53,7 +56,7 @@ public final class RolloutEvents {
                     Severity.NORMAL, "RollingRestartStarted", text, input.before()));
   }
 
-  /** Returns the warnings that a restart can bring deleted records back. */
+  /** Returns the warnings that a restarted or restored pod can bring deleted records back. */
   public static List<ClusterEvent> deletedRecords(ObservedCluster observed, ClusterStatus after) {
     ClusterStatus before = observed.status();
     List<ClusterEvent> events = new ArrayList<>(RefillEvents.skipped(observed, after));
@@ -68,6 +71,7 @@ public final class RolloutEvents {
             text ->
                 EventFactory.transition(Severity.WARNING, "DeletedRecordsMayReturn", text, before))
         .ifPresent(events::add);
+    undoneScaleDown(observed, after).map(RolloutEvents::rolledBack).ifPresent(events::add);
     return events;
   }
 
@@ -102,7 +106,6 @@ public final class RolloutEvents {
     if (!rollback.equals(before.operatorState().disruption().scaleDownRollback())) {
       rollback.map(RolloutEvents::rolledBack).ifPresent(events::add);
     }
-    undoneScaleDown(before, after).map(RolloutEvents::rolledBack).ifPresent(events::add);
     return events;
   }
 
@@ -156,14 +159,22 @@ public final class RolloutEvents {
         "undone/" + rollback.generation() + "/" + rollback.replicas());
   }
 
-  /** Finds a scale-down that has ended although its pod is still needed as a member. */
+  /**
+   * Finds a scale-down that has ended although its pod is still needed as a member. The stored
+   * status may not show yet that it has started, so the StatefulSet decides that.
+   */
   private static Optional<ScaleDownRollback> undoneScaleDown(
-      ClusterStatus before, ClusterStatus after) {
+      ObservedCluster observed, ClusterStatus after) {
     DisruptionState state = after.operatorState().disruption();
-    return before
-        .operatorState()
-        .journal()
+    Journal stored = observed.storedState().journal();
+    return stored
         .scaleDown()
+        .or(
+            () ->
+                stored.entries().stream()
+                    .filter(Disruption::isScaleDown)
+                    .filter(entry -> DisruptionProgress.hasStarted(entry, observed))
+                    .findFirst())
         .filter(removal -> removal.wasReady() && state.journal().scaleDown().isEmpty())
         .map(removal -> (DisruptionType.ScaleDown) removal.type())
         .filter(
