@@ -20,7 +20,7 @@ jobs:
       fail-fast: false
       matrix:
         # All parts of .ci/parts.
-        part: [default, control-plane, slow, seeds, crashes, planted-bugs, spec-fields, sequences, others, packages, mutation]
+        part: [default, control-plane, slow, seeds, crashes, planted-bugs, spec-fields, sequences, edits, others, packages, mutation]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:

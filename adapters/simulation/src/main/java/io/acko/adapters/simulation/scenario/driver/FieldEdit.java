@@ -26,7 +26,8 @@ public record FieldEdit(String path, JsonValue value) {
     return put(object, FieldPath.parse(path).steps()).asMap();
   }
 
-  static JsonObject applyAll(List<FieldEdit> edits, JsonObject object) {
+  /** Returns the object after all these edits, in their order. */
+  public static JsonObject applyAll(List<FieldEdit> edits, JsonObject object) {
     JsonObject changed = object;
     for (FieldEdit edit : edits) {
       changed = edit.applyTo(changed);

@@ -22,7 +22,7 @@ enum Advice implements Event.Action {
       "to accept ([^;]*?), run: kubectl annotate [^;]*?allow-data-loss='?([\\w,:-]+@\\w+)"),
   LOWER_MINIMUM("set the minimum to one", "kubectl patch [^;]*\"min-cluster-size\":1");
 
-  private static final Pattern POD = Pattern.compile("demo-0-(\\d)");
+  private static final Pattern POD = Pattern.compile("demo-(\\d)-(\\d)");
 
   private final String text;
   private final Pattern pattern;
@@ -33,11 +33,11 @@ enum Advice implements Event.Action {
    * @param problem the subject, message and action of the problem that gives the advice
    */
   record Offer(String problem, MatchResult match) {
-    /** Returns the ordinals of the pods that the problem names. */
+    /** Returns the pods that the problem names, numbered as in {@link ClusterUnderTest}. */
     List<Integer> pods() {
       return POD.matcher(problem)
           .results()
-          .map(pod -> Integer.valueOf(pod.group(1)))
+          .map(pod -> Integer.valueOf(pod.group(1) + pod.group(2)))
           .distinct()
           .toList();
     }

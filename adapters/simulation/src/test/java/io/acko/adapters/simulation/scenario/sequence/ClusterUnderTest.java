@@ -1,28 +1,44 @@
 package io.acko.adapters.simulation.scenario.sequence;
 
+import io.acko.adapters.simulation.aerospike.conf.ConfBlock;
+import io.acko.adapters.simulation.aerospike.conf.StartupError;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.PodState;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** The true state of the simulated cluster. Pods are identified by their ordinals. */
+/**
+ * The true state of the simulated cluster. A pod is identified by ten times the ID of its rack,
+ * plus its ordinal. For example, {@code demo-0-2} is pod 2, and {@code demo-1-0} is pod 10.
+ */
 final class ClusterUnderTest implements MeshListener {
   /** A cluster of four pods can grow by one, and a cluster of three pods by two. */
   static final int MAX_PODS = 5;
 
   static final String STATEFUL_SET = "demo-0";
+
+  private static final int PODS_PER_RACK = 10;
+  private static final Pattern POD_NAME = Pattern.compile("(?:data-vol-)?demo-(\\d)-(\\d)");
 
   private final SimulationEnvironment env;
 
@@ -32,20 +48,31 @@ final class ClusterUnderTest implements MeshListener {
   /** The pods that cannot be scheduled, in the order in which they were stopped. */
   private final List<Integer> stopped = new ArrayList<>();
 
+  /** The pods that a fault of their machine or of their container keeps from running. */
+  private final Set<Integer> down = new TreeSet<>();
+
+  /** The pods whose latest server uses other data files than the server before it. */
+  private final Set<Integer> moved = new TreeSet<>();
+
   ClusterUnderTest(SimulationEnvironment env) {
     this.env = env;
     mesh().listen(this);
   }
 
   static String name(int pod) {
-    return STATEFUL_SET + "-" + pod;
+    return "demo-" + pod / PODS_PER_RACK + "-" + pod % PODS_PER_RACK;
   }
 
   static int podOf(Server server) {
-    return IntStream.range(0, MAX_PODS)
-        .filter(pod -> server.startParameters().names().contains(name(pod)))
-        .findFirst()
-        .orElseThrow();
+    return podsIn(server.startParameters().names().stream()).findFirst().orElseThrow();
+  }
+
+  /** Returns the pods to which these names of pods and PVCs belong. */
+  private static Stream<Integer> podsIn(Stream<String> names) {
+    return names
+        .map(POD_NAME::matcher)
+        .filter(Matcher::matches)
+        .map(name -> Integer.valueOf(name.group(1) + name.group(2)));
   }
 
   static List<Integer> podsOf(List<Server> servers) {
@@ -54,7 +81,32 @@ final class ClusterUnderTest implements MeshListener {
 
   @Override
   public void started(Server server) {
-    servers.put(podOf(server), server);
+    int pod = podOf(server);
+    Server previous = servers.put(pod, server);
+    moved.remove(pod);
+    if (previous != null && !dataFiles(previous).equals(dataFiles(server))) {
+      moved.add(pod);
+    }
+  }
+
+  /** Returns whether the latest server of a pod has started without the files of the previous. */
+  boolean hasMovedToOtherFiles(int pod) {
+    return moved.contains(pod);
+  }
+
+  /** Returns the records in the files that an edit has made their pods stop using. */
+  List<NodeNamespace> dataInUnusedFiles() {
+    return mesh().data().stream().filter(data -> !usesItsFiles((Server) data.node())).toList();
+  }
+
+  private boolean usesItsFiles(Server earlier) {
+    return dataFiles(earlier).equals(dataFiles(servers.getOrDefault(podOf(earlier), earlier)));
+  }
+
+  /** Returns the data files of a server; none if it keeps its records only in memory. */
+  static List<String> dataFiles(Server server) {
+    ConfBlock namespace = server.startParameters().conf().namespaces().getFirst();
+    return namespace.block("storage-engine").values("file");
   }
 
   Mesh mesh() {
@@ -85,10 +137,11 @@ final class ClusterUnderTest implements MeshListener {
 
   /** Returns the pods that exist or have a PVC. */
   List<Integer> pods() {
-    return IntStream.range(0, MAX_PODS)
-        .filter(pod -> pod(pod).isPresent() || pvc(pod).isPresent())
-        .boxed()
-        .toList();
+    Stream<String> names =
+        Stream.of(Kinds.POD, Kinds.PVC)
+            .flatMap(kind -> env.kubernetes().store().list(kind).stream())
+            .map(object -> object.key().name());
+    return podsIn(names).distinct().sorted().toList();
   }
 
   Optional<Server> runningServer(int pod) {
@@ -122,10 +175,50 @@ final class ClusterUnderTest implements MeshListener {
     return runningServer(pod).filter(Server::isCutOff).isPresent();
   }
 
-  /** Returns whether the pod exists or is desired, and no fault keeps it from its peers. */
+  void setDown(int pod, boolean isDown) {
+    if (isDown) {
+      down.add(pod);
+    } else {
+      down.remove(pod);
+    }
+  }
+
+  /** Returns whether the pod exists or is desired, and nothing keeps it from its peers. */
   boolean canJoin(int pod) {
-    int size = env.user().cluster().orElseThrow().spec().integer("size").orElseThrow();
-    return (pod < size || pod(pod).isPresent()) && !stopped.contains(pod) && !isCutOff(pod);
+    boolean hasFault = stopped.contains(pod) || down.contains(pod) || isCutOff(pod);
+    return (isDesired(pod) || pod(pod).isPresent()) && !hasFault && !isKeptOutByTheSpec(pod);
+  }
+
+  private boolean isDesired(int pod) {
+    ClusterSpec spec = ClusterSpec.read(spec());
+    return IntStream.range(0, spec.racks().size())
+        .filter(rack -> spec.racks().get(rack).id() == pod / PODS_PER_RACK)
+        .anyMatch(rack -> pod % PODS_PER_RACK < spec.rackSizes().get(rack));
+  }
+
+  /** An edit can hibernate a pod, leave it no machine, or make its server refuse to start. */
+  private boolean isKeptOutByTheSpec(int pod) {
+    if (runningServer(pod).isPresent()) {
+      return false;
+    }
+    Optional<PodState> state = pod(pod).map(StoredObject::pod);
+    boolean lacksMachine =
+        state.equals(Optional.of(PodState.UNSCHEDULABLE))
+            && env.kubernetes().obstacleToSuccessor(pod(pod).orElseThrow().key()).isPresent();
+    boolean isRejected =
+        state
+            .flatMap(PodState::lastTermination)
+            .filter(exit -> exit.exitCode() == StartupError.IN_A_CONTAINER)
+            .isPresent();
+    return isHibernationRequested() || lacksMachine || isRejected;
+  }
+
+  boolean isHibernationRequested() {
+    return spec().map("lifecycle").isTrue("hibernated");
+  }
+
+  private JsonObject spec() {
+    return env.user().cluster().orElseThrow().spec();
   }
 
   /** Returns the members of each Aerospike cluster that serves clients. */

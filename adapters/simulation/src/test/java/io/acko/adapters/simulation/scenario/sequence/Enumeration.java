@@ -5,11 +5,14 @@ import io.acko.adapters.simulation.scenario.sequence.SequenceRun.Result;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -45,7 +48,7 @@ final class Enumeration {
       List<Sequence> pending = left == 0 ? sample(sequences) : sequences;
       while (!pending.isEmpty()) {
         List<Sequence> advised = new ArrayList<>();
-        for (Result result : runOnAllCores(pending)) {
+        for (Result result : runOnAllCores(pending, Enumeration::runAndPrint)) {
           for (Sequence next : continuations(result, left)) {
             (next.length() == result.sequence().length() ? advised : longer).add(next);
           }
@@ -97,17 +100,22 @@ final class Enumeration {
     return isNew;
   }
 
+  private static Result runAndPrint(Sequence sequence) {
+    Result result = SequenceRun.run(sequence, 1);
+    if (result.failure().isPresent()) {
+      System.out.println("FAILED " + describe(result));
+    }
+    return result;
+  }
+
   /** The workers are virtual threads, for the same reason as in {@code SeedRunner}. */
-  private static List<Result> runOnAllCores(List<Sequence> sequences) {
-    Result[] results = new Result[sequences.size()];
+  static <T, R> List<R> runOnAllCores(List<T> inputs, Function<T, R> run) {
+    Map<Integer, R> results = new ConcurrentSkipListMap<>();
     AtomicInteger next = new AtomicInteger();
     Runnable work =
         () -> {
-          for (int i = next.getAndIncrement(); i < results.length; i = next.getAndIncrement()) {
-            results[i] = SequenceRun.run(sequences.get(i), 1);
-            if (results[i].failure().isPresent()) {
-              System.out.println("FAILED " + describe(results[i]));
-            }
+          for (int i = next.getAndIncrement(); i < inputs.size(); i = next.getAndIncrement()) {
+            results.put(i, run.apply(inputs.get(i)));
           }
         };
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -116,6 +124,6 @@ final class Enumeration {
           .toList()
           .forEach(CompletableFuture::join);
     }
-    return List.of(results);
+    return List.copyOf(results.values());
   }
 }

@@ -22,12 +22,14 @@ final class EventPlayer {
   private static final Pattern WARNING =
       Pattern.compile("give up|data loss|loses|is lost|are lost|permanently lost");
 
+  private static final String EVICTIONS = StoredAccounts.NAMESPACE + ":evictions";
   private static final Duration CREATION_TIME = Duration.ofSeconds(40);
 
   private final SimulationEnvironment env;
   private final ClusterUnderTest cluster;
   private final InitialCluster initial;
   private final RecordsJudge records;
+  private Optional<JsonObject> editedSpec = Optional.empty();
   private int size;
   private int ignorablePods;
   private boolean lowWriteLimit;
@@ -43,6 +45,12 @@ final class EventPlayer {
     this.initial = initial;
     this.records = records;
     this.size = initial.pods();
+  }
+
+  /** Applies this spec instead of the initial one. What the user set on advice stays. */
+  void apply(JsonObject spec) {
+    editedSpec = Optional.of(spec);
+    applySpec();
   }
 
   void createCluster() {
@@ -177,7 +185,11 @@ final class EventPlayer {
   }
 
   private void consent(Advice.Offer offer) {
-    if (offer.match().group(1).contains("loss")) {
+    List<String> entries = List.copyOf(DataLossOverride.entriesIn(offer.match().group(2)));
+    if (entries.contains(EVICTIONS)) {
+      records.userAcceptsEvictions();
+    }
+    if (offer.match().group(1).contains("loss") && !entries.equals(List.of(EVICTIONS))) {
       records.userAcceptsDataLoss();
     }
     JsonObject annotation = JsonObject.of(DataLossOverride.ANNOTATION, offer.match().group(2));
@@ -195,6 +207,7 @@ final class EventPlayer {
 
   private void crash(int pod) {
     StoredObject object = cluster.pod(pod).orElseThrow();
+    records.faultKills(pod);
     env.aerospike().kill(object.key());
     env.kubernetes().crash(object.key());
   }
@@ -227,7 +240,8 @@ final class EventPlayer {
     return pods.stream().flatMap(pod -> cluster.pvc(pod).stream()).toList();
   }
 
-  private void deletePod(int pod) {
+  void deletePod(int pod) {
+    records.faultRemoves(pod);
     env.user().delete(Kinds.POD, ClusterUnderTest.name(pod));
   }
 
@@ -251,19 +265,16 @@ final class EventPlayer {
   }
 
   private void applySpec() {
-    JsonObject spec =
-        initial.spec(
-            size,
-            lowWriteLimit
-                ? JsonObject.of("stop-writes-used-pct", JsonValue.of(60))
-                : JsonObject.EMPTY);
+    JsonObject limit =
+        lowWriteLimit ? JsonObject.of("stop-writes-used-pct", JsonValue.of(60)) : JsonObject.EMPTY;
+    JsonObject spec = editedSpec.orElseGet(() -> initial.spec(size, limit));
     if (ownMinimum) {
       JsonObject service = JsonObject.of("min-cluster-size", JsonValue.of(1));
       spec = spec.overlaidBy(JsonObject.of("aerospikeConfig", JsonObject.of("service", service)));
     }
     if (ignorablePods > 0) {
-      spec =
-          spec.with("rackConfig", JsonObject.of("maxIgnorablePods", JsonValue.of(ignorablePods)));
+      JsonObject racks = spec.map("rackConfig");
+      spec = spec.with("rackConfig", racks.with("maxIgnorablePods", JsonValue.of(ignorablePods)));
     }
     records.userEditsSpec();
     env.user().spec().override(spec);

@@ -14,6 +14,10 @@ record Failure(Requirement requirement, String details) {
     NO_NEEDLESS_OUTAGE,
     /** When all pods can run again, service returns by itself or by following the status. */
     SERVICE_RETURNS,
+    /** An edit finishes by itself, or after the user has followed the status. */
+    EDIT_FINISHES,
+    /** No oracle of the random runs reports a violation. */
+    ORACLES_PASS,
     /** The events can happen as named, and the simulation throws no exception. */
     SEQUENCE_RUNS
   }

@@ -62,6 +62,22 @@ final class OutageJudge implements MeshListener {
     data.forEach(one -> erased.add(ClusterUnderTest.podOf((Server) one.node())));
   }
 
+  @Override
+  public void started(Server server) {
+    int pod = ClusterUnderTest.podOf(server);
+    if (cluster.hasMovedToOtherFiles(pod) || ClusterUnderTest.dataFiles(server).isEmpty()) {
+      erased.add(pod);
+    }
+  }
+
+  /**
+   * After a hibernation or a restore, the operator may wait for all pods, as after its own stop.
+   */
+  void allowWaitForAllPods() {
+    operatorWasStopped = true;
+    stableSeconds = 0;
+  }
+
   /** Must be called once a second. */
   void check() {
     List<List<Server>> serving = cluster.servingClusters();

@@ -3,6 +3,7 @@ package io.acko.adapters.simulation.scenario.sequence;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.scenario.sequence.Failure.Requirement;
 import io.acko.domain.status.Reason;
@@ -23,6 +24,8 @@ import java.util.function.Consumer;
  * <ul>
  *   <li>Faults erase every volume that has a copy of the record, apart from a partly filled volume
  *       that the cluster has recovered without.
+ *   <li>A fault recreates a pod while an edit of the data files is pending, or stops a server that
+ *       keeps its records in memory. That counts as an erased volume.
  *   <li>The network splits a cluster that is so small that both sides reach the minimum. The
  *       operator can report this only if it runs during the split.
  *   <li>While the operator is stopped, a pod joins or returns, or at most half of the pods serve.
@@ -59,6 +62,12 @@ final class RecordsJudge implements MeshListener {
   /** The pods that were never filled, and that the cluster has recovered without. */
   private final List<Integer> abandoned = new ArrayList<>();
 
+  /** The pods that a fault has removed, and that have not started a server since. */
+  private final Set<Integer> removedByFault = new TreeSet<>();
+
+  /** The pods whose server a fault is about to kill. */
+  private final Set<Integer> crashed = new TreeSet<>();
+
   private Verdict otherErasures = Verdict.FORBIDDEN;
   private Optional<Verdict> recentErasure = Optional.empty();
   private boolean ownMinimum;
@@ -77,6 +86,18 @@ final class RecordsJudge implements MeshListener {
 
   void expectErasure(StoredObject pvc, Verdict verdict) {
     erasures.put(pvc.uid().text(), verdict);
+  }
+
+  void faultRemoves(int pod) {
+    removedByFault.add(pod);
+  }
+
+  void faultKills(int pod) {
+    crashed.add(pod);
+  }
+
+  void userAcceptsEvictions() {
+    accounts.removeExpiring();
   }
 
   void userAcceptsDataLoss() {
@@ -116,6 +137,29 @@ final class RecordsJudge implements MeshListener {
   @Override
   public void started(Server server) {
     changedWithoutOperator |= !cluster.operatorRuns();
+    int pod = ClusterUnderTest.podOf(server);
+    boolean byFault = removedByFault.remove(pod);
+    if (cluster.hasMovedToOtherFiles(pod)) {
+      judgeLostStorage(pod, "were left in a file that the pod " + pod + " no longer uses", byFault);
+    }
+  }
+
+  @Override
+  public void stopped(Server server) {
+    int pod = ClusterUnderTest.podOf(server);
+    boolean byFault = crashed.remove(pod) || removedByFault.contains(pod);
+    if (ClusterUnderTest.dataFiles(server).isEmpty()) {
+      judgeLostStorage(pod, "were only in the memory of the pod " + pod, byFault);
+    }
+  }
+
+  private void judgeLostStorage(int pod, String how, boolean byFault) {
+    Verdict verdict = byFault ? Verdict.MUST_BE_REPORTED : otherErasures;
+    if (byFault) {
+      recentErasure = Optional.of(verdict);
+    }
+    filled.remove(pod);
+    judge(accounts.removeLost(cluster.dataInUnusedFiles()), how, verdict);
   }
 
   @Override
@@ -134,8 +178,10 @@ final class RecordsJudge implements MeshListener {
         accounts.removeLostRecent();
       }
       data.forEach(one -> filled.remove(ClusterUnderTest.podOf((Server) one.node())));
+      List<NodeNamespace> ignored = new ArrayList<>(cluster.data(abandoned));
+      ignored.addAll(cluster.dataInUnusedFiles());
       judge(
-          accounts.removeLost(cluster.data(abandoned)),
+          accounts.removeLost(ignored),
           "were erased with a volume",
           erasures.getOrDefault(volume, otherErasures));
     }
@@ -167,9 +213,14 @@ final class RecordsJudge implements MeshListener {
         accounts.overwriteMissing(members),
         "were overwritten by the cluster of the pods " + ClusterUnderTest.podsOf(members),
         ofIncompleteCluster());
-    if (accounts.open(members.getFirst())) {
+    // A full cluster refuses writes, so the client would try in vain every second.
+    if (members.stream().anyMatch(RecordsJudge::isFull) || accounts.open(members.getFirst())) {
       visited.add(members);
     }
+  }
+
+  private static boolean isFull(Server server) {
+    return server.namespaces().stream().anyMatch(data -> StorageUsage.of(server, data).stops());
   }
 
   /**
@@ -181,7 +232,7 @@ final class RecordsJudge implements MeshListener {
       unreportedRecentWrites += accounts.removeLostRecent();
     }
     Verdict verdict = recentErasure.orElseGet(this::ofIncompleteCluster);
-    judge(accounts.removeLost(List.of()), "were dropped by the servers", verdict);
+    judge(accounts.removeLost(cluster.dataInUnusedFiles()), "were dropped by the servers", verdict);
   }
 
   private Verdict ofIncompleteCluster() {

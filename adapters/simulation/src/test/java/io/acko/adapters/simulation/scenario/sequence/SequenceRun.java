@@ -2,7 +2,6 @@ package io.acko.adapters.simulation.scenario.sequence;
 
 import io.acko.adapters.simulation.aerospike.data.MigrationRate;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
-import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.Trace;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
@@ -11,30 +10,19 @@ import io.acko.adapters.simulation.scenario.sequence.Event.Change;
 import io.acko.adapters.simulation.scenario.sequence.Event.Timing;
 import io.acko.adapters.simulation.scenario.sequence.Failure.Requirement;
 import io.acko.domain.status.Problem;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs one sequence with the real operator, while a {@link RecordsJudge} and an {@link OutageJudge}
- * check it every second. After the last event, the faults end one by one, and service must return.
+ * Runs one sequence with the real operator, while the {@link Judges} check it every second. After
+ * the last event, the faults end one by one, and service must return.
  */
 final class SequenceRun {
   /** Slow enough that the operator sees a migration before half of it is done. */
   private static final MigrationRate SLOW = MeshSettings.loaded().migrationRate();
 
-  /** A real operator reconciles a changing cluster every second, which would cost more CPU time. */
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(8);
-
-  /** Longer than the time that a pod needs to start without the operator. */
-  private static final int QUIET_SECONDS = 40;
-
-  private static final int LONGEST_WAIT_SECONDS = 900;
-  private static final int REPORT_SECONDS = 120;
   private static final int MOST_ADVICE = 5;
 
   /** Two pods are enough to hold all copies of a record, and all pods stop the whole cluster. */
@@ -44,21 +32,9 @@ final class SequenceRun {
   private final Sequence sequence;
   private final SimulationEnvironment env;
   private final ClusterUnderTest cluster;
-  private final RecordsJudge records;
-  private final OutageJudge outages;
+  private final Judges judges;
   private final EventPlayer player;
   private final List<Branch> branches = new ArrayList<>();
-  private Optional<Failure> failure = Optional.empty();
-
-  /** The pods that have been in every serving cluster since they last joined one. */
-  private List<Integer> upToDate = List.of();
-
-  private String lastState = "";
-  private int quietSeconds;
-  private List<List<Server>> lastClusters = List.of();
-
-  /** The number of migrations with which the present clusters began. */
-  private long plannedMigrations;
 
   /**
    * A moment at which a longer sequence can continue.
@@ -78,44 +54,40 @@ final class SequenceRun {
   private SequenceRun(Sequence sequence, int traceKept) {
     this.sequence = sequence;
     env = new SimulationEnvironment(new Seed(1), traceKept, MeshSettings.fast());
-    env.operator().setPollInterval(POLL_INTERVAL);
     cluster = new ClusterUnderTest(env);
     StoredAccounts accounts = new StoredAccounts(cluster.mesh());
-    records = new RecordsJudge(cluster, accounts, this::fail);
-    outages = new OutageJudge(cluster, accounts, sequence.cluster().replicas(), this::fail);
-    player = new EventPlayer(env, cluster, sequence.cluster(), records);
+    judges = new Judges(env, cluster, accounts, sequence.cluster().replicas());
+    player = new EventPlayer(env, cluster, sequence.cluster(), judges.records());
   }
 
   static Result run(Sequence sequence, int traceKept) {
     SequenceRun run = new SequenceRun(sequence, traceKept);
-    try {
-      run.playEvents();
-      run.recover();
-    } catch (RuntimeException thrown) {
-      run.fail(new Failure(Requirement.SEQUENCE_RUNS, thrown + " at " + thrown.getStackTrace()[0]));
-    } finally {
-      run.env.operator().stop();
-    }
-    return new Result(sequence, run.failure, run.branches, run.env.engine().trace().latest());
+    run.judges.run(
+        () -> {
+          run.playEvents();
+          run.recover();
+        });
+    return new Result(
+        sequence, run.judges.failure(), run.branches, run.env.engine().trace().latest());
   }
 
   private void playEvents() {
     player.createCluster();
-    awaitQuiet();
+    judges.awaitQuiet();
     cluster.mesh().setMigrationRate(SLOW);
     for (Event event : sequence.events()) {
-      boolean isDue = event.timing() == Timing.THEN ? awaitQuiet() : awaitMigration();
+      boolean isDue = event.timing() == Timing.THEN ? judges.awaitQuiet() : judges.awaitMigration();
       if (!isDue || !isPossible(event)) {
-        fail(new Failure(Requirement.SEQUENCE_RUNS, "impossible: " + event));
+        judges.fail(new Failure(Requirement.SEQUENCE_RUNS, "impossible: " + event));
         return;
       }
       play(event.action(), event.pods());
     }
 
-    if (awaitMigration()) {
+    if (judges.awaitMigration()) {
       branch(Timing.MEANWHILE);
     }
-    if (awaitQuiet()) {
+    if (judges.awaitQuiet()) {
       branch(Timing.THEN);
     }
   }
@@ -128,7 +100,7 @@ final class SequenceRun {
     cluster.mesh().setMigrationRate(MeshSettings.fast().migrationRate());
     for (int pod : cluster.stopped()) {
       play(Change.START, List.of(pod));
-      await(() -> cluster.haveAllJoined() || isQuiet(), LONGEST_WAIT_SECONDS);
+      judges.await(() -> cluster.haveAllJoined() || judges.isQuiet(), Judges.LONGEST_WAIT_SECONDS);
     }
     for (int pod : cluster.pods()) {
       if (cluster.isCutOff(pod)) {
@@ -136,7 +108,7 @@ final class SequenceRun {
       }
     }
     if (!cluster.operatorRuns()) {
-      awaitQuiet();
+      judges.awaitQuiet();
       play(Change.START_OPERATOR, List.of());
     }
 
@@ -147,81 +119,22 @@ final class SequenceRun {
           .ifPresent(advice -> play(advice, List.of()));
     }
     if (!awaitService()) {
-      fail(new Failure(Requirement.SERVICE_RETURNS, "all pods can run, but no cluster serves"));
+      judges.fail(
+          new Failure(Requirement.SERVICE_RETURNS, "all pods can run, but no cluster serves"));
     }
-    await(() -> !records.awaitsReport(), REPORT_SECONDS);
-    records.end();
+    judges.end();
   }
 
   private void play(Event.Action action, List<Integer> pods) {
-    if (failure.isEmpty()) {
+    if (judges.failure().isEmpty()) {
       player.play(action, pods);
-      quietSeconds = 0;
-      plannedMigrations = 0;
+      judges.eventHappened();
     }
   }
 
   private boolean awaitService() {
-    awaitQuiet();
-    return await(cluster::serves, QUIET_SECONDS);
-  }
-
-  private boolean awaitQuiet() {
-    return await(this::isQuiet, LONGEST_WAIT_SECONDS);
-  }
-
-  /** Waits until half of a migration is done. Returns false if no migration takes place. */
-  private boolean awaitMigration() {
-    return await(() -> isHalfMigrated() || isQuiet(), LONGEST_WAIT_SECONDS) && !isQuiet();
-  }
-
-  private boolean isQuiet() {
-    return quietSeconds >= QUIET_SECONDS && !outages.awaitsService();
-  }
-
-  private boolean isHalfMigrated() {
-    long remaining = cluster.remainingMigrations();
-    return remaining > 0 && 2 * remaining <= plannedMigrations && cluster.haveAllJoined();
-  }
-
-  /** Returns false on a timeout, or if the sequence has failed. */
-  private boolean await(BooleanSupplier condition, int seconds) {
-    for (int waited = 0; failure.isEmpty() && waited < seconds; waited++) {
-      if (condition.getAsBoolean()) {
-        return true;
-      }
-      // The client writes before this second, so the servers have flushed by the next event.
-      check();
-      env.engine().run(Duration.ofSeconds(1));
-    }
-    return false;
-  }
-
-  private void check() {
-    records.check();
-    outages.check();
-    List<List<Server>> serving = cluster.servingClusters();
-    if (outages.isObserved()) {
-      records.hasRecovered(ClusterUnderTest.podsOf(serving.getFirst()));
-    }
-    if (outages.isObserved() && cluster.pods().stream().noneMatch(cluster::isCutOff)) {
-      records.operatorHasCaughtUp();
-    }
-    if (!serving.isEmpty()) {
-      upToDate = ClusterUnderTest.podsOf(serving.getFirst());
-    }
-
-    long remaining = cluster.remainingMigrations();
-    plannedMigrations = Math.max(remaining, serving.equals(lastClusters) ? plannedMigrations : 0);
-    lastClusters = serving;
-
-    String state =
-        cluster.pods().stream().map(this::processState).toList() + " migrations " + remaining;
-    quietSeconds = state.equals(lastState) ? quietSeconds + 1 : 0;
-    if (quietSeconds == 0) {
-      env.engine().addTrace("sequence", "sees", state);
-    }
-    lastState = state;
+    judges.awaitQuiet();
+    return judges.await(cluster::serves, Judges.QUIET_SECONDS);
   }
 
   private void branch(Timing timing) {
@@ -283,7 +196,7 @@ final class SequenceRun {
             cluster.statefulSet().map(StoredObject::replicas),
             cluster.operatorRuns(),
             player.state(),
-            records.state(),
+            judges.records().state(),
             cluster.status().problems().stream()
                 .filter(Problem::needsPerson)
                 .map(Problem::reason)
@@ -295,43 +208,8 @@ final class SequenceRun {
   private String state(int pod) {
     return String.join(
         " ",
-        processState(pod),
-        outages.state(pod),
-        cluster.data(pod).isEmpty() ? "empty" : upToDate.contains(pod) ? "current" : "outdated");
-  }
-
-  private String processState(int pod) {
-    String ofPod =
-        cluster.stopped().contains(pod)
-            ? "stopped"
-            : cluster
-                .pod(pod)
-                .map(one -> one.pod().ready() ? "ready" : "unready")
-                .orElse("deleted");
-    return ofPod
-        + cluster
-            .runningServer(pod)
-            .map(
-                server ->
-                    (server.isCutOff() ? " cut-off" : "")
-                        + " size="
-                        + (server.clusterView().isMember() ? server.clusterView().size() : 0)
-                        + " minimum="
-                        + server.minClusterSize())
-            .orElse("");
-  }
-
-  private void fail(Failure found) {
-    if (failure.isPresent()) {
-      return;
-    }
-    String problems =
-        cluster.status().problems().stream()
-            .map(problem -> problem.reason().text())
-            .distinct()
-            .collect(Collectors.joining(" "));
-    env.engine().addTrace("sequence", "fails", Problem.describe(cluster.status().problems()));
-    failure =
-        Optional.of(new Failure(found.requirement(), found.details() + "; status: " + problems));
+        judges.processState(pod),
+        judges.outages().state(pod),
+        cluster.data(pod).isEmpty() ? "empty" : judges.isUpToDate(pod) ? "current" : "outdated");
   }
 }

@@ -9,6 +9,7 @@ import io.acko.adapters.simulation.aerospike.data.Digest160;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.Server;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
@@ -29,6 +30,8 @@ final class StoredAccounts {
   static final String NAMESPACE = "test";
 
   private static final Bins NEW_ACCOUNT = Bins.NONE.with(OWNER, 1).with(BALANCE, 1_000);
+
+  private static final String EXPIRING = "expiring-";
 
   private final Mesh mesh;
 
@@ -61,6 +64,24 @@ final class StoredAccounts {
       written.set(partition);
     }
     return intact.size() == before + partitions;
+  }
+
+  /** Opens accounts with a TTL. They outlast every run, unless the servers evict them. */
+  void openExpiring(Server server, int count) {
+    for (int i = 0; i < count; i++) {
+      String key = EXPIRING + i;
+      Duration ttl = Duration.ofDays(1).plusHours(i);
+      if (!(path(server).write("", key, NEW_ACCOUNT.text(), now(), ttl)
+          instanceof DataPath.Write.Acked)) {
+        throw new IllegalStateException("the cluster refuses " + key);
+      }
+      intact.add(key);
+    }
+  }
+
+  /** Stops checking the accounts that have a TTL. */
+  void removeExpiring() {
+    intact.removeIf(key -> key.startsWith(EXPIRING));
   }
 
   /** Updates the accounts that no member of a cluster has, and returns how many it destroyed. */

@@ -1,0 +1,100 @@
+package io.acko.adapters.simulation.scenario.sequence;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One edit or its revert, with one fault. The name determines the whole run. An example is {@code
+ * rename the data file, in the middle, long crash loop of the lowest pod, operator runs}.
+ *
+ * @param isLong whether the fault outlasts the migrations that it causes
+ * @param hitsLowestPod whether the fault hits the pod that a rolling restart reaches last. It
+ *     otherwise hits the pod that a rolling restart reaches first
+ * @param operatorRuns false if the operator is stopped for as long as the fault lasts
+ */
+record EditCase(
+    Edit edit,
+    Step step,
+    Fault fault,
+    Moment moment,
+    boolean isLong,
+    boolean hitsLowestPod,
+    boolean operatorRuns) {
+  private static final List<Boolean> BOTH = List.of(true, false);
+
+  /** The change of the spec during which the fault happens. */
+  enum Step {
+    EDIT(""),
+    /** The revert of an edit that has finished, or that has got as far as it can. */
+    REVERT("revert: "),
+    /** The revert of an edit that is in its {@link Moment#MIDDLE}. */
+    EARLY_REVERT("revert early: ");
+
+    private final String prefix;
+
+    Step(String prefix) {
+      this.prefix = prefix;
+    }
+  }
+
+  /** When the fault begins, relative to the {@link Step}. */
+  enum Moment {
+    /** The spec changes while the cluster is still dealing with the fault. */
+    BEFORE("just before"),
+    /** The operator has seen the new spec. A restart has not reached the first pod yet. */
+    START("at the start"),
+    /** The first server has changed. If it was restarted, it has received half of its records. */
+    MIDDLE("in the middle"),
+    /** The change has finished, or has got as far as it can. */
+    END("after the end");
+
+    private final String text;
+
+    Moment(String text) {
+      this.text = text;
+    }
+  }
+
+  /** Returns all cases that combine these steps of an edit with a fault. */
+  static List<EditCase> variants(Edit edit, List<Step> steps, Fault fault) {
+    List<EditCase> all = new ArrayList<>();
+    for (Step step : steps) {
+      for (boolean isLong : fault.hasLength() ? BOTH : List.of(false)) {
+        for (boolean lowest : BOTH) {
+          for (boolean runs : BOTH) {
+            for (Moment moment : Moment.values()) {
+              all.add(new EditCase(edit, step, fault, moment, isLong, lowest, runs));
+            }
+          }
+        }
+      }
+    }
+    return all.stream().filter(EditCase::isPossible).toList();
+  }
+
+  /** While a cluster is hibernated, it has no pods, and only its volumes can fail. */
+  private boolean isPossible() {
+    boolean isHibernated =
+        edit.has(Edit.Trait.HIBERNATES)
+            && (step == Step.EDIT ? moment == Moment.END : moment == Moment.BEFORE);
+    return !isHibernated || fault == Fault.EMPTIED_VOLUME;
+  }
+
+  /** Describes the fault and its pod, such as {@code long drain of the lowest pod}. */
+  String faultText() {
+    String length = isLong ? "long " : "short ";
+    return (fault.hasLength() ? length : "")
+        + fault.text()
+        + (hitsLowestPod ? " of the lowest pod" : " of the highest pod");
+  }
+
+  @Override
+  public String toString() {
+    return String.join(
+        ", ",
+        step.prefix + edit.name(),
+        moment.text,
+        faultText(),
+        operatorRuns ? "operator runs" : "operator stopped");
+  }
+}
