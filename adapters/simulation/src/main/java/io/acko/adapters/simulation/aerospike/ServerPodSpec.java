@@ -45,6 +45,11 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
                     : text);
   }
 
+  /** Returns the ConfigMap's {@code aerospike.conf}, filled in with the values of this pod. */
+  Optional<String> nextConf() {
+    return PodFiles.inConfigMap(store, pod).text("aerospike.conf").map(filling()::filledIn);
+  }
+
   private PodConf filling() {
     return new PodConf(
         pod.key().name(),

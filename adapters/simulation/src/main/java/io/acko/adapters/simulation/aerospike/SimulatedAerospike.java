@@ -235,6 +235,18 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     return new ServerPodSpec(store, pod).conf(mountedConfigMap(pod), files.appliedSettings(pod));
   }
 
+  /**
+   * Returns why a server would refuse the configuration of this pod's successor, even on a flawless
+   * machine. A configuration is not judged while it needs an access address that the pod lacks.
+   */
+  public Optional<String> rejectionOfNextConf(StoredObject pod) {
+    return new ServerPodSpec(store, pod)
+        .nextConf()
+        .filter(conf -> !conf.contains(" MY_"))
+        .flatMap(conf -> ServerConf.open(Optional.of(conf), HostEnvironment.GOOD).rejected())
+        .map(StartupError::text);
+  }
+
   private JsonObject mountedConfigMap(StoredObject pod) {
     return files.atServerStart(pod, PodFiles.inConfigMap(store, pod));
   }

@@ -270,7 +270,7 @@ final class Kubelet implements StoreChange.Listener {
   }
 
   /** Whether the image of the server, or of an init container before it, cannot be pulled. */
-  private static boolean lacksServerImage(StoredObject pod) {
+  static boolean lacksServerImage(StoredObject pod) {
     return pod.unpullableContainer()
         .filter(
             container ->

@@ -25,6 +25,7 @@ public final class ObjectStore {
   private final ChangeNotifier notifier = new ChangeNotifier();
   private long version = 1000;
   private boolean inDryRun;
+  private boolean assignsBalancerAddresses = true;
 
   public ObjectStore(SimulationEngine engine) {
     this.engine = engine;
@@ -271,7 +272,26 @@ public final class ObjectStore {
   private WriteResponse validated(WriteRequest sent, Storing storing) {
     WriteRequest request = admission.mutated(sent);
     Optional<Rejected> rejection = admission.rejection(request, used(request));
-    return rejection.isPresent() ? rejection.get() : storing.store(request.object());
+    return rejection.isPresent() ? rejection.get() : storing.store(withAssignedAddress(request));
+  }
+
+  void setAssignsBalancerAddresses(boolean assigns) {
+    assignsBalancerAddresses = assigns;
+  }
+
+  /** Returns whether this Service has a load balancer address, or would get one. */
+  boolean getsBalancerAddress(ObjectKey service) {
+    return assignsBalancerAddresses
+        || get(service).filter(stored -> stored.written().has("status")).isPresent();
+  }
+
+  /**
+   * Removes the address that {@link ApiDefaults} gives a LoadBalancer, if the provider has none.
+   */
+  private JsonObject withAssignedAddress(WriteRequest request) {
+    boolean staysPending =
+        request.kind().equals(Kinds.SERVICE) && !getsBalancerAddress(request.key());
+    return staysPending ? request.object().without("status") : request.object();
   }
 
   /** Returns how many objects a quota on the request's kind counts. */

@@ -4,6 +4,7 @@ import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.Quantity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ final class PvcController implements StoreChange.Listener {
   private final ObjectStore store;
   private final RandomStream random;
   private Duration delay = Duration.ZERO;
+  private Optional<String> smallestVolume = Optional.empty();
 
   PvcController(SimulationEngine engine, ObjectStore store) {
     this.engine = engine;
@@ -32,10 +34,19 @@ final class PvcController implements StoreChange.Listener {
         && fields.has("phase", "Bound");
   }
 
-  /** Returns the status of a PVC whose volume has the requested size. */
-  private static JsonObject bound(StoredObject claim) {
-    return JsonObject.of("phase", "Bound")
-        .with("capacity", claim.spec().map("resources").map("requests"));
+  /** Returns the status of a PVC whose volume has at least the requested size. */
+  private JsonObject bound(StoredObject claim) {
+    JsonObject requests = claim.spec().map("resources").map("requests");
+    JsonObject capacity =
+        smallestVolume
+            .filter(size -> Quantity.isLarger(size, requests.text("storage").orElse("0")))
+            .map(size -> JsonObject.of("storage", size))
+            .orElse(requests);
+    return JsonObject.of("phase", "Bound").with("capacity", capacity);
+  }
+
+  void setSmallestVolume(String size) {
+    smallestVolume = Optional.of(size);
   }
 
   void delayBy(Duration time) {

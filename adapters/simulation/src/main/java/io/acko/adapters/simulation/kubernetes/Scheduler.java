@@ -3,6 +3,7 @@ package io.acko.adapters.simulation.kubernetes;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.AccessAddressType;
 import io.acko.domain.spec.Rack;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,6 +30,7 @@ final class Scheduler implements StoreChange.Listener {
   private final TreeMap<String, Instant> unreachable = new TreeMap<>();
   private final TreeMap<String, NodeCapacity> rooms = new TreeMap<>();
   private final ControllerQueue<ObjectKey> queue;
+  private boolean hasExternalAddresses = true;
 
   Scheduler(SimulationEngine engine, ObjectStore store, List<String> hosts) {
     this.store = store;
@@ -99,7 +101,15 @@ final class Scheduler implements StoreChange.Listener {
     return open;
   }
 
-  /** Returns what the Node object of a node says about scheduling. */
+  void setExternalAddresses(boolean exist) {
+    hasExternalAddresses = exist;
+  }
+
+  boolean hasExternalAddresses() {
+    return hasExternalAddresses;
+  }
+
+  /** Returns what the Node object of a node says about scheduling and external addresses. */
   JsonObject nodeObject(String host) {
     NodeCapacity room = rooms.getOrDefault(host, NodeCapacity.DEFAULT);
     JsonObject labels =
@@ -113,11 +123,27 @@ final class Scheduler implements StoreChange.Listener {
         JsonObject.ofTexts(
             Map.of(
                 "pods", String.valueOf(room.pods()), "memory", NodeCapacity.MEMORY, "cpu", "1000"));
+    JsonObject metadata = JsonObject.of("name", host).with("labels", labels);
+    JsonObject status = JsonObject.of("allocatable", allocatable);
+    if (hasExternalAddresses) {
+      JsonObject address =
+          JsonObject.ofTexts(Map.of("type", "ExternalIP", "address", host + ".example"));
+      metadata = metadata.with("annotations", addressAnnotations(host));
+      status = status.with("addresses", JsonArray.of(address));
+    }
     return JsonObject.build()
-        .put("metadata", JsonObject.of("name", host).with("labels", labels))
+        .put("metadata", metadata)
         .put("spec", JsonObject.of("taints", JsonArray.of(taints)))
-        .put("status", JsonObject.of("allocatable", allocatable))
+        .put("status", status)
         .build();
+  }
+
+  private static JsonObject addressAnnotations(String host) {
+    Map<String, String> annotations = new TreeMap<>();
+    for (AccessAddressType type : AccessAddressType.values()) {
+      annotations.put(type.nodeAnnotation(), host + "." + type.addressSetting() + ".example");
+    }
+    return JsonObject.ofTexts(annotations);
   }
 
   /** Returns the nodes that a required node affinity matches. */
@@ -166,24 +192,40 @@ final class Scheduler implements StoreChange.Listener {
   }
 
   private Optional<String> choose(StoredObject pod) {
-    if (SimulatedKubernetes.hasLostVolume(store, pod)
-        || unschedulablePods.contains(pod.key().name())) {
+    if (isKeptOffAllNodes(pod)) {
       return Optional.empty();
     }
     return eligible(pod.spec(), _ -> false).min(Comparator.comparingLong(this::load));
   }
 
+  private boolean isKeptOffAllNodes(StoredObject pod) {
+    return SimulatedKubernetes.hasLostVolume(store, pod)
+        || unschedulablePods.contains(pod.key().name());
+  }
+
   /**
-   * Returns whether a pod with this spec could be scheduled once the given pod, and any deleted
-   * preflight pod, has left.
+   * Returns whether a pod with this spec is certain to be scheduled once the given pod, and any
+   * deleted preflight pod, has left. A Kubernetes node does not count if a Pending pod waits for
+   * it, because the scheduler can bind that pod before the successor exists.
    */
   boolean hasNodeFor(JsonObject spec, ObjectKey replaced) {
-    return eligible(
-            spec,
-            other ->
-                other.key().equals(replaced) || (other.isPreflightPod() && other.terminating()))
-        .findAny()
-        .isPresent();
+    Predicate<StoredObject> leaves =
+        other -> other.key().equals(replaced) || (other.isPreflightPod() && other.terminating());
+    List<String> awaited =
+        store.list(Kinds.POD).stream()
+            .filter(this::waitsForRoom)
+            .flatMap(pending -> eligible(pending.spec(), leaves))
+            .toList();
+    return eligible(spec, leaves).anyMatch(host -> !awaited.contains(host));
+  }
+
+  private boolean waitsForRoom(StoredObject pod) {
+    return pod.pod().node().isEmpty()
+        && !pod.terminating()
+        && !pod.isPreflightPod()
+        && claimsBound(pod)
+        && !isKeptOffAllNodes(pod)
+        && choose(pod).isEmpty();
   }
 
   private Stream<String> eligible(JsonObject spec, Predicate<StoredObject> leaves) {

@@ -246,7 +246,49 @@ public final class SimulatedKubernetes {
     claims.delayBy(time);
   }
 
-  /** Returns why the pod would not be created and scheduled again, if it were deleted now. */
+  /**
+   * Binds future PVCs to volumes of at least this size, such as {@code 100Gi}. A local volume is
+   * usually larger than its claim. To forbid expansion as well, impose {@link
+   * Restriction.Type#STORAGE_CLASS_FIXED}.
+   */
+  public void setSmallestVolume(String size) {
+    claims.setSmallestVolume(size);
+  }
+
+  /**
+   * Sets whether the provider assigns addresses to LoadBalancer Services, which it does by default.
+   * A Service keeps an address that it already has.
+   */
+  public void setAssignsBalancerAddresses(boolean assigns) {
+    store.setAssignsBalancerAddresses(assigns);
+    // A write that changes nothing else gives each waiting Service its address.
+    for (StoredObject service : List.copyOf(store.list(Kinds.SERVICE))) {
+      store.edit(StoreWriter.USER, service.key(), WriteCondition.ANY, whole -> whole);
+    }
+  }
+
+  /** Returns whether this Service has a load balancer address, or would get one. */
+  public boolean getsBalancerAddress(ObjectKey service) {
+    return store.getsBalancerAddress(service);
+  }
+
+  /**
+   * Sets whether the Kubernetes nodes have an ExternalIP and the annotations with access addresses,
+   * which they do by default.
+   */
+  public void setNodesHaveExternalAddresses(boolean exist) {
+    scheduler.setExternalAddresses(exist);
+  }
+
+  /** Returns the value of {@link #setNodesHaveExternalAddresses}. */
+  public boolean nodesHaveExternalAddresses() {
+    return scheduler.hasExternalAddresses();
+  }
+
+  /**
+   * Returns why Kubernetes would not create, schedule and start the pod again, if it were deleted
+   * now.
+   */
   public Optional<String> obstacleToSuccessor(ObjectKey pod) {
     Optional<StoredObject> set =
         store.get(pod.sibling(Kinds.STATEFUL_SET, pod.name().replaceFirst("-\\d+$", "")));
@@ -261,6 +303,20 @@ public final class SimulatedKubernetes {
             () ->
                 scheduler.hasNodeFor(successor.map("spec"), pod)
                     ? Optional.empty()
-                    : Optional.of("no Kubernetes node can run its successor"));
+                    : Optional.of("no Kubernetes node is free for its successor"))
+        .or(
+            () ->
+                obstacleToStart(
+                    StoredObject.created(
+                        pod, set.get().uid(), set.get().createdAt(), 0, successor)));
+  }
+
+  private static Optional<String> obstacleToStart(StoredObject successor) {
+    if (Kubelet.lacksServerImage(successor)) {
+      return Optional.of("an image of its successor cannot be pulled");
+    }
+    return successor.mountsAbsentObject()
+        ? Optional.of("its successor mounts a Secret or ConfigMap that does not exist")
+        : Optional.empty();
   }
 }

@@ -15,7 +15,6 @@ import io.acko.domain.observation.KubernetesNodeAddresses;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.spec.AccessAddressType;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
@@ -36,11 +35,13 @@ final class CachedClusterObserver implements ClusterObserver {
       CachedClusterObserver::resource;
 
   private final Informers caches;
+  private final SimulatedKubernetes kubernetes;
   private final ObjectStore store;
 
-  CachedClusterObserver(Informers caches, ObjectStore store) {
+  CachedClusterObserver(Informers caches, SimulatedKubernetes kubernetes) {
     this.caches = caches;
-    this.store = store;
+    this.kubernetes = kubernetes;
+    this.store = kubernetes.store();
   }
 
   @Override
@@ -94,25 +95,10 @@ final class CachedClusterObserver implements ClusterObserver {
         .toList();
   }
 
-  private static Reading<KubernetesNodeAddresses> host(String name) {
+  private Reading<KubernetesNodeAddresses> host(String name) {
     return name.isEmpty()
         ? new Reading.Unknown<>("the pod is not scheduled")
-        : new Reading.Known<>(addressesOf(name));
-  }
-
-  /** Every simulated Kubernetes node has an external address and the address annotations. */
-  static KubernetesNodeAddresses addressesOf(String name) {
-    TreeMap<String, String> configured = new TreeMap<>();
-    for (AccessAddressType channel : AccessAddressType.values()) {
-      configured.put(channel.nodeAnnotation(), name + "." + channel.addressSetting() + ".example");
-    }
-    return new KubernetesNodeAddresses(
-        name,
-        Optional.empty(),
-        Optional.of(name + ".example"),
-        configured,
-        SimulatedKubernetes.zoneOf(name),
-        /* controlPlane= */ false);
+        : new Reading.Known<>(KubernetesNodeAddresses.read(kubernetes.nodeObject(name)));
   }
 
   /** PVCs have no owner reference, so they are matched by label. */

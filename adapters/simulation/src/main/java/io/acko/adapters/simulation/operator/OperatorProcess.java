@@ -31,6 +31,7 @@ import java.util.function.Consumer;
 /** The simulated ports of one operator process. Its caches start empty. */
 public final class OperatorProcess implements KubernetesPorts {
   private final SimulationEngine engine;
+  private final SimulatedKubernetes kubernetes;
   private final ObjectStore store;
   private final SimulatedAerospike aerospike;
   private final StoreUnwatchedResourceReader unwatchedReader;
@@ -53,6 +54,7 @@ public final class OperatorProcess implements KubernetesPorts {
       LeaderStatus leadership,
       Consumer<ClusterKey> onChange) {
     this.engine = engine;
+    this.kubernetes = kubernetes;
     this.store = kubernetes.store();
     this.aerospike = aerospike;
     this.leadership = leadership;
@@ -99,7 +101,7 @@ public final class OperatorProcess implements KubernetesPorts {
 
   @Override
   public ClusterObserver observer() {
-    return new CachedClusterObserver(caches, store);
+    return new CachedClusterObserver(caches, kubernetes);
   }
 
   @Override

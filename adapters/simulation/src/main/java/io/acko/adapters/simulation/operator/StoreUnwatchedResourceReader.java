@@ -8,6 +8,7 @@ import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.observation.KubernetesNodeAddresses;
 import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ObjectLookup;
 import io.acko.domain.observation.ObservedEvent;
@@ -70,7 +71,10 @@ public final class StoreUnwatchedResourceReader implements UnwatchedResourceRead
         events,
         query.nodeAddresses()
             ? new Reading.Known<>(
-                kubernetes.nodes().stream().map(CachedClusterObserver::addressesOf).toList())
+                kubernetes.nodes().stream()
+                    .map(kubernetes::nodeObject)
+                    .map(KubernetesNodeAddresses::read)
+                    .toList())
             : new Reading.Unknown<>("not requested"),
         health,
         Collections.emptySortedMap(),

@@ -112,7 +112,9 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
   public void changed(StoreChange change) {
     consent.changed(change);
     // A loss that the user has accepted needs no report.
-    if (change.isOfDatabasePod() && change.isRemoved() && consent.covers(change.before())) {
+    if (change.isOfDatabasePod()
+        && change.isRemoved()
+        && consent.coversRecordsOn(change.before(), /* followsFromFailure= */ false)) {
       records = List.of();
     }
     if (change.isOfDatabasePod()
@@ -172,6 +174,11 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
             .filter(one -> store.get(one.pod().key()).isPresent() && !hasLostStorage(one))
             .flatMap(one -> one.server().stream())
             .toList();
+    List<String> stopped =
+        Stream.concat(members.stream(), added.values().stream())
+            .filter(this::hasStopped)
+            .map(one -> one.pod().key().name())
+            .toList();
     members =
         atReconcileStart.stream()
             .filter(one -> stable.pods().containsValue(one.pod().uid()))
@@ -194,7 +201,7 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
             .toList();
     // A loss that the user accepted needs no report, even if only the servers crashed and no pod
     // was removed.
-    if (unreported.isEmpty() && !consent.isInEffect()) {
+    if (unreported.isEmpty() && !consent.coversLossWith(stopped)) {
       unreported = missing;
     }
     // Track only the "rest-" keys, which the client never rewrites. A crash may drop a recent

@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.json.JsonObject;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,14 @@ record DataFiles(Server server, String namespace) {
   /** Returns whether the namespace is stored entirely on PVCs that are not being deleted. */
   boolean areOnLastingPvcs(ObjectStore store) {
     return areOn(store.list(Kinds.PVC).stream().filter(pvc -> !pvc.terminating()).toList());
+  }
+
+  /** Returns whether the {@code aerospike.conf} among these files names all the paths. */
+  boolean areNamedIn(JsonObject configFiles) {
+    Optional<String> conf = configFiles.text("aerospike.conf");
+    // A missing ConfigMap is created again before a server starts, so it proves no change.
+    return conf.isEmpty()
+        || paths().stream().allMatch(path -> conf.get().contains(" " + path + "\n"));
   }
 
   /** Returns whether a server with this configuration starts empty, whatever the files hold. */

@@ -27,6 +27,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Compares the cluster with the client's history each time that the servers form one complete
@@ -60,6 +61,7 @@ public final class HistoryOracle implements Oracle, MeshListener {
   private int replicas = 1;
   private int members;
   private boolean lostWrites;
+  private boolean hasEverEvicted;
 
   /**
    * Whether the cluster has ever been ready. Until then, the operator cannot detect a missing
@@ -73,7 +75,9 @@ public final class HistoryOracle implements Oracle, MeshListener {
   /** Whether a PDB that blocks all pod evictions has been written since the last fault. */
   private boolean pdbClosedSinceFault = true;
 
-  private Instant lastFault = Instant.MIN;
+  /** When each pod last had a fault, by its UID. */
+  private final Map<String, Instant> lastFaults = new TreeMap<>();
+
   private Instant lastQuery = Instant.EPOCH;
 
   public HistoryOracle(
@@ -115,19 +119,40 @@ public final class HistoryOracle implements Oracle, MeshListener {
     return incident.filter(Incident::hasEvictions).isPresent();
   }
 
+  /** Returns what the user has accepted while this pod existed. */
+  AcceptedLosses acceptedFor(StoredObject pod) {
+    return consent.acceptedFor(pod);
+  }
+
   /** Returns why this actor may stop a pod that has the last replica of a record, if it may. */
   Optional<Exemption> exemptionForStop(StoreWriter by, StoredObject pod) {
     boolean drain = by == StoreWriter.DRAIN;
-    if (consent.covers(pod)) {
+    if (consent.coversRecordsOn(pod, hasLostReplicasByFault())) {
       return Optional.of(Exemption.USER_CONSENT);
     }
     if (drain
         && store.list(Kinds.STATEFUL_SET).stream().mapToInt(StoredObject::replicas).sum() == 1) {
       return Optional.of(Exemption.ONLY_NODE_EVICTED);
     }
-    boolean unnoticed =
-        drain ? !pdbClosedSinceFault : lastFault.isAfter(lastQuery.minus(DETECTION_TIME));
+    boolean unnoticed = drain ? !pdbClosedSinceFault : hasFaultAfterLastCheck(pod);
     return Optional.of(Exemption.FAILURE_AFTER_LAST_CHECK).filter(_ -> hasFault() && unnoticed);
+  }
+
+  private boolean hasLostReplicasByFault() {
+    return incident.filter(Incident::hasFaultDespiteReplicas).isPresent()
+        && aerospike.mesh().running().stream()
+            .noneMatch(server -> server.setting(client.namespace(), "replication-factor") == 1);
+  }
+
+  /**
+   * Returns whether a fault came too late for the operator's last check. The crash of the pod's own
+   * server does not count, because it does not change which other pods have its records.
+   */
+  private boolean hasFaultAfterLastCheck(StoredObject pod) {
+    boolean runs = aerospike.server(pod.key()).filter(Server::isRunning).isPresent();
+    return lastFaults.entrySet().stream()
+        .filter(fault -> runs || !fault.getKey().equals(pod.uid().text()))
+        .anyMatch(fault -> fault.getValue().isAfter(lastQuery.minus(DETECTION_TIME)));
   }
 
   @Override
@@ -152,22 +177,30 @@ public final class HistoryOracle implements Oracle, MeshListener {
   }
 
   private void removed(StoreChange change) {
+    String pod = change.before().uid().text();
     switch (change.by()) {
-      case OPERATOR, DRAIN, STATEFUL_SET_CONTROLLER ->
-          exemptionForStop(change.by(), change.before()).ifPresent(this::plannedStop);
+      case OPERATOR, DRAIN, STATEFUL_SET_CONTROLLER -> plannedStop(change.by(), change.before());
       case GARBAGE_COLLECTOR -> {
         incident().add(Fact.DELETED_BY_USER);
-        fault(Fact.FAILURE);
+        fault(Fact.FAILURE, pod);
       }
-      case USER, KUBELET, SCHEDULER, CLAIM_CONTROLLER -> fault(Fact.FAILURE);
+      case USER, KUBELET, SCHEDULER, CLAIM_CONTROLLER -> fault(Fact.FAILURE, pod);
     }
   }
 
-  private void plannedStop(Exemption exemption) {
-    if (exemption == Exemption.USER_CONSENT) {
-      incident().add(Fact.USER_CONSENT);
-    } else if (exemption == Exemption.ONLY_NODE_EVICTED) {
-      incident().add(Fact.ONLY_NODE_EVICTED);
+  private void plannedStop(StoreWriter by, StoredObject pod) {
+    Optional<Exemption> exemption = exemptionForStop(by, pod);
+    AcceptedLosses accepted = consent.acceptedFor(pod);
+    addIf(exemption.equals(Optional.of(Exemption.USER_CONSENT)), Fact.RECORDS_GIVEN_UP);
+    addIf(exemption.equals(Optional.of(Exemption.ONLY_NODE_EVICTED)), Fact.ONLY_NODE_EVICTED);
+    addIf(accepted.updates(), Fact.UPDATES_GIVEN_UP);
+    addIf(accepted.evictions(), Fact.EVICTIONS_ACCEPTED);
+    addIf(accepted.crashDuringRefill(), Fact.REFILL_RISK_ACCEPTED);
+  }
+
+  private void addIf(boolean holds, Fact fact) {
+    if (holds) {
+      incident().add(fact);
     }
   }
 
@@ -186,16 +219,17 @@ public final class HistoryOracle implements Oracle, MeshListener {
 
   @Override
   public void failed(Server server) {
-    fault(Fact.FAILURE);
+    fault(Fact.FAILURE, server.startParameters().podUid());
   }
 
   @Override
   public void isolated(Server server) {
-    fault(Fact.ISOLATION);
+    fault(Fact.ISOLATION, server.startParameters().podUid());
   }
 
   @Override
   public void evicted(Server server) {
+    hasEverEvicted = true;
     incident().add(Fact.RECORDS_EVICTED);
     leftFull = leftFull.filter(_ -> share(server) <= shareWhenFull);
     leftFull.ifPresent(cause -> cause.add(Fact.RECORDS_EVICTED));
@@ -210,9 +244,9 @@ public final class HistoryOracle implements Oracle, MeshListener {
         .orElse(0.0);
   }
 
-  private void fault(Fact fact) {
+  private void fault(Fact fact, String podUid) {
     incident().add(fact);
-    lastFault = engine.now();
+    lastFaults.put(podUid, engine.now());
     pdbClosedSinceFault = false;
   }
 
@@ -276,7 +310,7 @@ public final class HistoryOracle implements Oracle, MeshListener {
     for (AuditResult.Lost lost : lost(servers.getFirst())) {
       Incident cause = cause(ended, lost);
       cause
-          .explain(lost)
+          .explain(lost, hasEverEvicted)
           .ifPresentOrElse(
               exemption -> used.put(exemption, cause.start()), () -> unexplained.add(lost));
       client.forget(lost.key());
@@ -305,7 +339,10 @@ public final class HistoryOracle implements Oracle, MeshListener {
   private Incident cause(Incident ended, AuditResult.Lost lost) {
     return leftFull
         .filter(
-            _ -> ended.hasEvictions() && lost.found().isEmpty() && ended.explain(lost).isEmpty())
+            _ ->
+                ended.hasEvictions()
+                    && lost.found().isEmpty()
+                    && ended.explain(lost, hasEverEvicted).isEmpty())
         .orElse(ended);
   }
 

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which PVCs hold the records (the {@link Holders}), and whether the operator had a chance
@@ -224,6 +225,10 @@ public final class HolderTracker implements Oracle, MeshListener {
 
   @Override
   public void started(Server server) {
+    // The old files remain on the PVC, but their records are as unavailable as erased ones.
+    volumeOf(server)
+        .filter(volume -> usesOtherFiles(servers.get(volume), server))
+        .ifPresent(volume -> erased(volume.pvcUid(), List.of()));
     volumeOf(server)
         .ifPresent(
             volume -> {
@@ -233,6 +238,17 @@ public final class HolderTracker implements Oracle, MeshListener {
                 markChange();
               }
             });
+  }
+
+  private static boolean usesOtherFiles(@Nullable Server former, Server server) {
+    return former != null
+        && server.namespaces().stream()
+            .map(NodeNamespace::namespace)
+            .anyMatch(
+                name ->
+                    !new DataFiles(server, name)
+                        .paths()
+                        .containsAll(new DataFiles(former, name).paths()));
   }
 
   @Override

@@ -11,7 +11,14 @@ final class Incident {
   /** Something that can explain the loss of a write. */
   enum Fact {
     DELETED_BY_USER,
-    USER_CONSENT,
+    /** A pod was stopped, and the user had accepted the loss of the records that only it had. */
+    RECORDS_GIVEN_UP,
+    /** A pod was stopped with the user's consent to lost updates. */
+    UPDATES_GIVEN_UP,
+    /** A pod was stopped with the user's consent to record evictions. */
+    EVICTIONS_ACCEPTED,
+    /** A pod was stopped with the user's consent to what a crash during its refill loses. */
+    REFILL_RISK_ACCEPTED,
     ONLY_NODE_EVICTED,
     /** A server crashed, or its pod was deleted without asking the operator or the PDB. */
     FAILURE,
@@ -55,11 +62,26 @@ final class Incident {
     return facts.contains(Fact.FAILURE) || facts.contains(Fact.ISOLATION);
   }
 
-  /** Returns why the loss is not the operator's fault; empty if the operator is at fault. */
-  Optional<Exemption> explain(AuditResult.Lost lost) {
+  /** Returns whether something has failed in a cluster that had several replicas of each record. */
+  boolean hasFaultDespiteReplicas() {
+    return hasFault() && replicas > 1;
+  }
+
+  /**
+   * Returns why the loss is not the operator's fault; empty if the operator is at fault.
+   *
+   * @param hasEverEvicted whether the servers have evicted records, in this or an earlier incident.
+   *     A server that starts repeats an earlier eviction
+   */
+  Optional<Exemption> explain(AuditResult.Lost lost, boolean hasEverEvicted) {
     boolean reverted = lost.found().isPresent();
     return when(Fact.DELETED_BY_USER, /* condition= */ true, Exemption.DELETED_BY_USER)
-        .or(() -> when(Fact.USER_CONSENT, /* condition= */ true, Exemption.USER_CONSENT))
+        .or(() -> when(Fact.RECORDS_GIVEN_UP, /* condition= */ true, Exemption.USER_CONSENT))
+        .or(() -> when(Fact.UPDATES_GIVEN_UP, reverted, Exemption.USER_CONSENT))
+        .or(
+            () ->
+                when(Fact.EVICTIONS_ACCEPTED, hasEverEvicted && !reverted, Exemption.USER_CONSENT))
+        .or(() -> when(Fact.REFILL_RISK_ACCEPTED, hasFault(), Exemption.USER_CONSENT))
         .or(() -> when(Fact.ONLY_NODE_EVICTED, /* condition= */ true, Exemption.ONLY_NODE_EVICTED))
         .or(() -> when(Fact.CLOCK_SKEW, reverted, Exemption.CLOCK_SKEW))
         .or(

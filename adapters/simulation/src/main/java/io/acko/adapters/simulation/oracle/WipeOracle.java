@@ -116,11 +116,14 @@ public final class WipeOracle implements Oracle, MeshListener {
     }
     if (change.isOfDatabasePod()
         && change.isRemoved()
-        && history
-            .exemptionForStop(change.by(), change.before())
-            .equals(Optional.of(Exemption.USER_CONSENT))) {
+        && acceptsRiskOfRefill(change.by(), change.before())) {
       accepted.add(change.before().uid().text());
     }
+  }
+
+  private boolean acceptsRiskOfRefill(StoreWriter by, StoredObject pod) {
+    return history.acceptedFor(pod).crashDuringRefill()
+        || history.exemptionForStop(by, pod).equals(Optional.of(Exemption.USER_CONSENT));
   }
 
   private void trackRepairs(StoreChange change) {
@@ -141,15 +144,7 @@ public final class WipeOracle implements Oracle, MeshListener {
 
   @Override
   public void isolated(Server server) {
-    isolated.add(podUid(server));
-  }
-
-  /**
-   * Returns the UID of the server's pod. The simulation uses that UID as the name of the volume
-   * that holds all paths without a mount.
-   */
-  private static String podUid(Server server) {
-    return server.startParameters().mounts().otherwise();
+    isolated.add(server.startParameters().podUid());
   }
 
   @Override
@@ -176,8 +171,8 @@ public final class WipeOracle implements Oracle, MeshListener {
   }
 
   private void check(Server server, NodeNamespace erased) {
-    boolean isRepair = repaired.contains(podUid(server));
-    if (!isRepair && !restarted.contains(podUid(server))) {
+    boolean isRepair = repaired.contains(server.startParameters().podUid());
+    if (!isRepair && !restarted.contains(server.startParameters().podUid())) {
       violations.reportBlocking(
           this, "node " + server + " was wiped, but the operator had not restarted it");
     }
@@ -192,15 +187,17 @@ public final class WipeOracle implements Oracle, MeshListener {
         key ->
             history.hasEvictions()
                 && erased.record(key).orElseThrow().expiresAt() != StoredRecord.NEVER);
-    if (!last.isEmpty() && history.hasFault() && isolated.contains(podUid(server))) {
+    if (!last.isEmpty()
+        && history.hasFault()
+        && isolated.contains(server.startParameters().podUid())) {
       exemptions.use(Exemption.FAILURE_AFTER_LAST_CHECK);
     } else if (!last.isEmpty()) {
       violations.reportBlocking(
           this, "node " + server + " was wiped with the last copy of " + last);
     } else if (!isRepair
-        && restarted.contains(podUid(server))
+        && restarted.contains(server.startParameters().podUid())
         && mesh.running().size() < server.setting(client.namespace(), "replication-factor")) {
-      if (accepted.contains(podUid(server))) {
+      if (accepted.contains(server.startParameters().podUid())) {
         exemptions.use(Exemption.USER_CONSENT);
       } else {
         violations.reportBlocking(

@@ -26,6 +26,7 @@ import io.acko.adapters.simulation.oracle.HolderTracker;
 import io.acko.adapters.simulation.oracle.IdempotenceOracle;
 import io.acko.adapters.simulation.oracle.LastReplicaOracle;
 import io.acko.adapters.simulation.oracle.MetadataOracle;
+import io.acko.adapters.simulation.oracle.MinimumOracle;
 import io.acko.adapters.simulation.oracle.NeedlessOutageOracle;
 import io.acko.adapters.simulation.oracle.NoDisruptionOnUnknownOracle;
 import io.acko.adapters.simulation.oracle.NoExceptionOracle;
@@ -38,6 +39,7 @@ import io.acko.adapters.simulation.oracle.OwnershipOracle;
 import io.acko.adapters.simulation.oracle.PartialUpdateOracle;
 import io.acko.adapters.simulation.oracle.PdbOracle;
 import io.acko.adapters.simulation.oracle.PermanentFailureOracle;
+import io.acko.adapters.simulation.oracle.RecentWritesOracle;
 import io.acko.adapters.simulation.oracle.ReconcileObservations;
 import io.acko.adapters.simulation.oracle.RepairOracle;
 import io.acko.adapters.simulation.oracle.RepeatedAdviceOracle;
@@ -152,7 +154,8 @@ public final class OracleSet {
         new RepeatedAdviceOracle(violations),
         new PdbOracle(store, violations),
         new SchedulableChangeOracle(store, violations),
-        new SuccessorOracle(env.kubernetes(), delayedWrite, violations),
+        new SuccessorOracle(env.kubernetes(), env.aerospike(), delayedWrite, violations),
+        new MinimumOracle(engine, store, env.aerospike().mesh(), holders, violations),
         new ResumeOracle(store, violations),
         new StuckRepairOracle(engine, store, env.aerospike().mesh(), violations),
         new ConsentOracle(engine, store, env.aerospike(), violations),
@@ -286,12 +289,17 @@ public final class OracleSet {
     LastReplicaOracle replicas =
         new LastReplicaOracle(store, env.aerospike(), client, violations, history, exemptions);
     store.listen(replicas);
+    env.aerospike().mesh().listen(replicas);
     DataAtRiskOracle dataAtRisk = new DataAtRiskOracle(store, env.aerospike(), client, violations);
     store.listen(dataAtRisk);
     env.aerospike().mesh().listen(dataAtRisk);
     env.operator().addListener(dataAtRisk);
     all.add(dataAtRisk);
     store.listen(new EvictionOracle(replicas, violations));
+    add(
+        env,
+        new RecentWritesOracle(
+            env.engine(), store, env.aerospike().mesh(), client, holders, violations));
   }
 
   ExemptionOracle exemptions() {

@@ -87,6 +87,9 @@ public final class Mesh {
     if (!server.isRunning()) {
       return;
     }
+    if (!cleanly) {
+      notifyListeners(listener -> listener.beforeKill(server));
+    }
     server.end();
     running.remove(server);
     diskStore.store(server, cleanly, now);

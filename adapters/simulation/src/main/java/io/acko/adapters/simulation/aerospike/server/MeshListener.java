@@ -8,6 +8,9 @@ public interface MeshListener {
   /** Called when a server has loaded its data, before it joins a cluster. */
   default void started(Server server) {}
 
+  /** Called just before a server is killed, while it still has its unflushed writes. */
+  default void beforeKill(Server server) {}
+
   /** Called when a server is killed or cut off from its peers. */
   default void failed(Server server) {}
 

@@ -32,4 +32,12 @@ public record ServerStartParameters(
     int port = conf.heartbeatPort();
     return names.stream().anyMatch(name -> seed.equals(name + ":" + port));
   }
+
+  /**
+   * Returns the UID of the server's pod. The simulation uses that UID as the name of the volume
+   * that holds all paths without a mount.
+   */
+  public String podUid() {
+    return mounts.otherwise();
+  }
 }
