@@ -49,7 +49,8 @@ public record AcceptedLosses(String namespace, List<String> entries) {
     return names("updates") || discardedRecords();
   }
 
-  boolean evictions() {
+  /** Returns whether the servers may evict records. */
+  public boolean evictions() {
     return names("evictions");
   }
 

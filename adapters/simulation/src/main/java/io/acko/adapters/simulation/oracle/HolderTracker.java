@@ -226,9 +226,10 @@ public final class HolderTracker implements Oracle, MeshListener {
   @Override
   public void started(Server server) {
     // The old files remain on the PVC, but their records are as unavailable as erased ones.
-    volumeOf(server)
+    List.copyOf(servers.keySet()).stream()
+        .filter(volume -> server.startParameters().names().contains(volume.pod()))
         .filter(volume -> usesOtherFiles(servers.get(volume), server))
-        .ifPresent(volume -> erased(volume.pvcUid(), List.of()));
+        .forEach(volume -> erased(volume.pvcUid(), List.of()));
     volumeOf(server)
         .ifPresent(
             volume -> {

@@ -106,7 +106,7 @@ record Edit(
     FULL,
     /** Each volume is larger than its PVC requests, and no volume can be expanded. */
     LARGE_VOLUMES,
-    /** No LoadBalancer Service gets an address. */
+    /** No LoadBalancer Service and no machine has an external address. */
     NO_ADDRESSES,
     /** The user resumes the cluster in the end, so that the judges can read its records. */
     HIBERNATES,

@@ -15,6 +15,7 @@ import io.acko.adapters.simulation.oracle.ConvergenceOracle;
 import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.adapters.simulation.oracle.RuntimeConfigOracle;
 import io.acko.adapters.simulation.scenario.BulkFill;
+import io.acko.adapters.simulation.scenario.ClientLoad;
 import io.acko.adapters.simulation.scenario.OracleSet;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.adapters.simulation.scenario.TrueClusterHealth;
@@ -26,6 +27,7 @@ import io.acko.adapters.simulation.scenario.timeline.EventLogRecorder;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -40,7 +42,8 @@ import java.util.stream.Stream;
  * reach its spec.
  */
 final class EditRun implements MeshListener {
-  private static final int EXPIRING_RECORDS = 64;
+  private static final int COLD_RECORDS = 32;
+  private static final int EXPIRING_RECORDS = 48;
 
   /** With records of this size, the data passes the former eviction threshold of 4%. */
   private static final long LARGE_RECORD_BYTES = 1 << 20;
@@ -139,15 +142,21 @@ final class EditRun implements MeshListener {
                   }
                 });
     if (edit.has(Trait.LARGE_VOLUMES)) {
-      // LARGE
+      env.kubernetes().setSmallestVolume("8Gi");
       env.kubernetes().store().impose(Restriction.Type.STORAGE_CLASS_FIXED.on(Kinds.PVC));
     }
     if (edit.has(Trait.NO_ADDRESSES)) {
-      // ADDRESSES
+      env.kubernetes().setAssignsBalancerAddresses(false);
+      env.kubernetes().setNodesHaveExternalAddresses(false);
     }
+    // The oracles know only the records of this client, which never writes them again.
+    ClientLoad load =
+        new ClientLoad(env, StoredAccounts.NAMESPACE, /* keys= */ 0, Duration.ZERO, "load");
+    oracles.checkDurability(env, load.client());
     events.apply(edit.initialSpec());
     events.createCluster();
     await(this::hasReachedSpec);
+    load.add(COLD_RECORDS);
     accounts.openExpiring(cluster.mesh().running().getFirst(), EXPIRING_RECORDS);
     if (edit.has(Trait.FULL)) {
       BulkFill.to(env, FULL_PERCENT);

@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.oracle.AcceptedLosses;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.adapters.simulation.scenario.sequence.Event.Change;
 import io.acko.adapters.simulation.scenario.sequence.RecordsJudge.Verdict;
@@ -22,7 +23,6 @@ final class EventPlayer {
   private static final Pattern WARNING =
       Pattern.compile("give up|data loss|loses|is lost|are lost|permanently lost");
 
-  private static final String EVICTIONS = StoredAccounts.NAMESPACE + ":evictions";
   private static final Duration CREATION_TIME = Duration.ofSeconds(40);
 
   private final SimulationEnvironment env;
@@ -185,13 +185,7 @@ final class EventPlayer {
   }
 
   private void consent(Advice.Offer offer) {
-    List<String> entries = List.copyOf(DataLossOverride.entriesIn(offer.match().group(2)));
-    if (entries.contains(EVICTIONS)) {
-      records.userAcceptsEvictions();
-    }
-    if (offer.match().group(1).contains("loss") && !entries.equals(List.of(EVICTIONS))) {
-      records.userAcceptsDataLoss();
-    }
+    records.userAccepts(AcceptedLosses.in(offer.match().group(2), StoredAccounts.NAMESPACE));
     JsonObject annotation = JsonObject.of(DataLossOverride.ANNOTATION, offer.match().group(2));
     env.user()
         .edit(

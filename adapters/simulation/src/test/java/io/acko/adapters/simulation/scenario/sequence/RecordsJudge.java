@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.oracle.AcceptedLosses;
 import io.acko.adapters.simulation.scenario.sequence.Failure.Requirement;
 import io.acko.domain.status.Reason;
 import java.util.ArrayList;
@@ -32,8 +33,9 @@ import java.util.function.Consumer;
  *   <li>A volume is erased while a restarted pod catches up, and the servers drop recent writes.
  * </ul>
  *
- * <p>Consent to a data loss allows the operator to erase a volume. It never allows a cluster to
- * serve without a stored record. Only the user's own {@code min-cluster-size} allows that.
+ * <p>Consent allows the operator to erase a volume only if it names that loss. It never allows a
+ * cluster to serve without a stored record. Only the user's own {@code min-cluster-size} allows
+ * that.
  */
 final class RecordsJudge implements MeshListener {
   private static final Set<Reason> REPORTS =
@@ -68,7 +70,7 @@ final class RecordsJudge implements MeshListener {
   /** The pods whose server a fault is about to kill. */
   private final Set<Integer> crashed = new TreeSet<>();
 
-  private Verdict otherErasures = Verdict.FORBIDDEN;
+  private AcceptedLosses accepted = AcceptedLosses.none(StoredAccounts.NAMESPACE);
   private Optional<Verdict> recentErasure = Optional.empty();
   private boolean ownMinimum;
   private boolean bothSidesMayServe;
@@ -96,17 +98,16 @@ final class RecordsJudge implements MeshListener {
     crashed.add(pod);
   }
 
-  void userAcceptsEvictions() {
-    accounts.removeExpiring();
-  }
-
-  void userAcceptsDataLoss() {
-    otherErasures = Verdict.ALLOWED;
+  void userAccepts(AcceptedLosses losses) {
+    accepted = losses;
+    if (losses.evictions()) {
+      accounts.removeExpiring();
+    }
   }
 
   /** Consent covers one change, so it ends with the next edit of the spec. */
   void userEditsSpec() {
-    otherErasures = Verdict.FORBIDDEN;
+    accepted = AcceptedLosses.none(StoredAccounts.NAMESPACE);
   }
 
   void userSetsMinimum() {
@@ -154,7 +155,7 @@ final class RecordsJudge implements MeshListener {
   }
 
   private void judgeLostStorage(int pod, String how, boolean byFault) {
-    Verdict verdict = byFault ? Verdict.MUST_BE_REPORTED : otherErasures;
+    Verdict verdict = byFault ? Verdict.MUST_BE_REPORTED : ofErasureByOperator(pod);
     if (byFault) {
       recentErasure = Optional.of(verdict);
     }
@@ -177,13 +178,14 @@ final class RecordsJudge implements MeshListener {
         // The writes of one side are lost, and no later observation shows that there was a split.
         accounts.removeLostRecent();
       }
-      data.forEach(one -> filled.remove(ClusterUnderTest.podOf((Server) one.node())));
+      int pod = ClusterUnderTest.podOf((Server) data.getFirst().node());
+      filled.remove(pod);
       List<NodeNamespace> ignored = new ArrayList<>(cluster.data(abandoned));
       ignored.addAll(cluster.dataInUnusedFiles());
       judge(
           accounts.removeLost(ignored),
           "were erased with a volume",
-          erasures.getOrDefault(volume, otherErasures));
+          erasures.getOrDefault(volume, ofErasureByOperator(pod)));
     }
   }
 
@@ -235,6 +237,12 @@ final class RecordsJudge implements MeshListener {
     judge(accounts.removeLost(cluster.dataInUnusedFiles()), "were dropped by the servers", verdict);
   }
 
+  private Verdict ofErasureByOperator(int pod) {
+    return accepted.discardedRecords() || accepted.recordsOnlyOn(ClusterUnderTest.name(pod))
+        ? Verdict.ALLOWED
+        : Verdict.FORBIDDEN;
+  }
+
   private Verdict ofIncompleteCluster() {
     if (ownMinimum || splitWithoutOperator) {
       return Verdict.ALLOWED;
@@ -273,7 +281,9 @@ final class RecordsJudge implements MeshListener {
   /** Describes everything that influences the verdict on later events. */
   String state() {
     return List.of(
-            otherErasures,
+            accepted.entries().stream()
+                .filter(entry -> entry.startsWith(StoredAccounts.NAMESPACE))
+                .toList(),
             bothSidesMayServe,
             changedWithoutOperator,
             splitWithoutOperator,
