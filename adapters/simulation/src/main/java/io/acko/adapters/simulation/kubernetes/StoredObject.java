@@ -234,8 +234,9 @@ public final class StoredObject {
         written.with(
             "metadata",
             generation == 0 ? metadata : metadata.with("generation", JsonValue.of(generation)));
+    // The address of a load balancer is part of the written Service, because ApiDefaults sets it.
     return status instanceof ObjectStatus.Fields(JsonObject fields)
-        ? whole.with("status", fields)
+        ? whole.with("status", written.map("status").overlaidBy(fields))
         : whole;
   }
 

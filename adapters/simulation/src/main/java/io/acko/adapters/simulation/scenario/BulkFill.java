@@ -18,11 +18,16 @@ public final class BulkFill {
 
   /** Fills each namespace to this percentage of its storage. */
   public static void to(SimulationEnvironment env, int percentFull) {
-    Server first = env.aerospike().mesh().running().getFirst();
-    first.namespaces().forEach(data -> fill(env, data, percentFull));
+    to(env, percentFull, Duration.ofMinutes(2));
   }
 
-  private static void fill(SimulationEnvironment env, NodeNamespace data, int percentFull) {
+  /** Fills each namespace with records that a starting server loads in this time instead. */
+  public static void to(SimulationEnvironment env, int percentFull, Duration coldStart) {
+    Server first = env.aerospike().mesh().running().getFirst();
+    first.namespaces().forEach(data -> fill(env, data, percentFull, coldStart));
+  }
+
+  private static void fill(SimulationEnvironment env, NodeNamespace data, int percentFull, Duration coldStart) {
     Mesh mesh = env.aerospike().mesh();
     Server first = mesh.running().getFirst();
     long perNode = StorageUsage.of(first, data).total() * percentFull / 100 / RECORD_BYTES;
@@ -40,6 +45,6 @@ public final class BulkFill {
                 perPartition,
                 0,
                 env.engine().now().plus(Duration.ofDays(7)),
-                Duration.ofMinutes(2))));
+                coldStart)));
   }
 }

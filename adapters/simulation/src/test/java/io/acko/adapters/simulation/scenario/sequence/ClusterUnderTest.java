@@ -186,7 +186,7 @@ final class ClusterUnderTest implements MeshListener {
   /** Returns whether the pod exists or is desired, and nothing keeps it from its peers. */
   boolean canJoin(int pod) {
     boolean hasFault = stopped.contains(pod) || down.contains(pod) || isCutOff(pod);
-    return (isDesired(pod) || pod(pod).isPresent()) && !hasFault && !isKeptOutByTheSpec(pod);
+    return (pod(pod).isPresent() || isDesired(pod)) && !hasFault && !isKeptOutByTheSpec(pod);
   }
 
   private boolean isDesired(int pod) {

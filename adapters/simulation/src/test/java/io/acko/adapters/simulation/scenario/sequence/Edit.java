@@ -73,7 +73,7 @@ record Edit(
           of("enlarge the data file and its volume", LARGER_FILE, set(PVC_SIZE, "4Gi"))
               .with(Trait.REVERT_MAY_BE_REFUSED),
           of(
-                  "use the room of a volume that is larger than its claim",
+                  "use the room of a volume that is larger than requested",
                   LARGER_FILE,
                   set(PVC_SIZE, "4Gi"))
               .with(Trait.LARGE_VOLUMES, Trait.REVERT_MAY_BE_REFUSED),
@@ -87,7 +87,7 @@ record Edit(
           of("add external access that gets no address", EXTERNAL_ACCESS)
               .with(Trait.NO_ADDRESSES, Trait.CANNOT_FINISH),
           of("grow beyond the machines", set("size", 5)).with(Trait.CANNOT_FINISH),
-          of("grow a full cluster beyond the machines", set("size", 6))
+          of("grow a full cluster beyond the machines", set("size", 5))
               .after(set(PVC_SIZE, "4Gi"))
               .revertedWith(LARGER_FILE)
               .with(Trait.FULL, Trait.CANNOT_FINISH),
@@ -102,7 +102,7 @@ record Edit(
     REVERT_MAY_BE_REFUSED,
     /** When the edit has finished, the data grows beyond the former eviction threshold. */
     DATA_GROWS,
-    /** The storage is almost as full as the servers allow. */
+    /** The servers have stopped writes, so the operator cannot remove a pod that has joined. */
     FULL,
     /** Each volume is larger than its PVC requests, and no volume can be expanded. */
     LARGE_VOLUMES,

@@ -72,11 +72,12 @@ record EditCase(
     return all.stream().filter(EditCase::isPossible).toList();
   }
 
-  /** While a cluster is hibernated, it has no pods, and only its volumes can fail. */
+  /** A hibernation stops all servers at once. Until they resume, only their volumes can fail. */
   private boolean isPossible() {
+    boolean hasReachedServers = moment == Moment.MIDDLE || moment == Moment.END;
     boolean isHibernated =
         edit.has(Edit.Trait.HIBERNATES)
-            && (step == Step.EDIT ? moment == Moment.END : moment == Moment.BEFORE);
+            && (step == Step.EDIT ? hasReachedServers : moment == Moment.BEFORE);
     return !isHibernated || fault == Fault.EMPTIED_VOLUME;
   }
 

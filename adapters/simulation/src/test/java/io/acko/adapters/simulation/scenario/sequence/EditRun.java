@@ -48,7 +48,7 @@ final class EditRun implements MeshListener {
   /** With records of this size, the data passes the former eviction threshold of 4%. */
   private static final long LARGE_RECORD_BYTES = 1 << 20;
 
-  private static final int FULL_PERCENT = 66;
+  private static final int FULL_PERCENT = 72;
 
   /** Slow enough that a short fault ends before the migrations that it has caused. */
   private static final MigrationRate SLOW = MeshSettings.slow().migrationRate();
@@ -59,6 +59,7 @@ final class EditRun implements MeshListener {
   /** How long the user lets nothing change before following the status. */
   private static final int PATIENCE_SECONDS = 90;
 
+  private static final Duration SCHEDULING_TIME = Duration.ofSeconds(10);
   private static final int MOST_ADVICE = 5;
   private static final Pattern ASKS_FOR_MACHINES =
       Pattern.compile("(add|provide|need)[^;]* Kubernetes node");
@@ -116,13 +117,13 @@ final class EditRun implements MeshListener {
   @Override
   public void started(Server server) {
     hasReachedServer = true;
-    tell(Actor.AEROSPIKE, "the server of " + nameOf(server) + " starts");
+    addToStory(Actor.AEROSPIKE, "the server of " + nameOf(server) + " starts");
   }
 
   @Override
   public void stopped(Server server) {
     hasReachedServer |= cluster.isHibernationRequested();
-    tell(Actor.AEROSPIKE, "the server of " + nameOf(server) + " stops");
+    addToStory(Actor.AEROSPIKE, "the server of " + nameOf(server) + " stops");
   }
 
   @Override
@@ -153,13 +154,13 @@ final class EditRun implements MeshListener {
     ClientLoad load =
         new ClientLoad(env, StoredAccounts.NAMESPACE, /* keys= */ 0, Duration.ZERO, "load");
     oracles.checkDurability(env, load.client());
+    env.operator().start();
     events.apply(edit.initialSpec());
-    events.createCluster();
     await(this::hasReachedSpec);
     load.add(COLD_RECORDS);
     accounts.openExpiring(cluster.mesh().running().getFirst(), EXPIRING_RECORDS);
     if (edit.has(Trait.FULL)) {
-      BulkFill.to(env, FULL_PERCENT);
+      BulkFill.to(env, FULL_PERCENT, /* coldStart= */ Duration.ZERO);
     }
     await(judges.outages()::isObserved);
 
@@ -203,18 +204,28 @@ final class EditRun implements MeshListener {
 
   private void apply(boolean edited) {
     if (edit.has(Trait.RESTORES)) {
-      tell(Actor.USER, "restores the cluster without its status and its pods");
+      addToStory(Actor.USER, "restores the cluster without its status and its pods");
       deleteResourceAndPods();
     } else {
-      tell(Actor.USER, (edited ? "edits: " : "reverts: ") + edit.name());
+      addToStory(Actor.USER, (edited ? "edits: " : "reverts: ") + edit.name());
     }
     if (edit.has(Trait.RESTORES) || edit.has(Trait.HIBERNATES)) {
       judges.outages().allowWaitForAllPods();
+    }
+    if (edited && edit.has(Trait.FULL)) {
+      giveSpareMachineToHighestPod();
     }
     isEdited = edited;
     hasReachedServer = false;
     events.apply(edited ? edit.editedSpec() : edit.revertedSpec());
     judges.eventHappened();
+  }
+
+  /** A StatefulSet shrinks from the end, so the Pending pod then stays as long as that pod does. */
+  private void giveSpareMachineToHighestPod() {
+    String passedOver = ClusterUnderTest.name(edit.cluster().pods());
+    env.kubernetes().setSchedulable(passedOver, false);
+    env.engine().after(SCHEDULING_TIME, () -> env.kubernetes().setSchedulable(passedOver, true));
   }
 
   /** Leaves the objects that a restore brings back before the resource. */
@@ -239,12 +250,12 @@ final class EditRun implements MeshListener {
       return;
     }
     if (!editCase.operatorRuns()) {
-      tell(Actor.FAULT, "the operator stops");
+      addToStory(Actor.FAULT, "the operator stops");
       env.operator().stop();
     }
     List<Integer> targets = faults.targets(editCase.fault());
     int pod = editCase.hitsLowestPod() ? targets.getFirst() : targets.getLast();
-    tell(Actor.FAULT, editCase.faultText() + ", " + ClusterUnderTest.name(pod));
+    addToStory(Actor.FAULT, editCase.faultText() + ", " + ClusterUnderTest.name(pod));
     cluster.mesh().setMigrationRate(SLOW);
     faults.play(editCase.fault(), pod, editCase.isLong());
     judges.eventHappened();
@@ -258,7 +269,7 @@ final class EditRun implements MeshListener {
     cluster.mesh().setMigrationRate(MeshSettings.fast().migrationRate());
     if (!editCase.operatorRuns()) {
       await(() -> isStable() || judges.isQuiet());
-      tell(Actor.USER, "starts the operator");
+      addToStory(Actor.USER, "starts the operator");
       env.operator().start();
       judges.eventHappened();
     }
@@ -289,7 +300,7 @@ final class EditRun implements MeshListener {
           new Failure(
               broken, "the cluster does not reach its spec: " + cluster.status().phaseReason()));
     } else if (isEdited && edit.has(Trait.DATA_GROWS)) {
-      tell(Actor.USER, "lets the data grow beyond the former threshold");
+      addToStory(Actor.USER, "lets the data grow beyond the former threshold");
       cluster.mesh().setRecordBytes(LARGE_RECORD_BYTES);
       judges.await(() -> false, NOTICE_SECONDS);
     }
@@ -314,7 +325,7 @@ final class EditRun implements MeshListener {
   }
 
   private void follow(Advice advice) {
-    tell(Actor.USER, "follows the status: " + advice.text());
+    addToStory(Actor.USER, "follows the status: " + advice.text());
     events.play(advice, List.of());
     judges.eventHappened();
   }
@@ -326,7 +337,7 @@ final class EditRun implements MeshListener {
   }
 
   private void addMachines() {
-    tell(Actor.USER, "follows the status: add Kubernetes nodes");
+    addToStory(Actor.USER, "follows the status: add Kubernetes nodes");
     setMachines(ClusterSpec.MAX_SIZE);
     judges.eventHappened();
   }
@@ -380,7 +391,7 @@ final class EditRun implements MeshListener {
   }
 
   /** The story ends with the failure, although the remaining steps are still called. */
-  private void tell(Actor actor, String text) {
+  private void addToStory(Actor actor, String text) {
     if (judges.failure().isEmpty()) {
       log.add(actor, text);
     }
