@@ -68,6 +68,9 @@ public final class HolderTracker implements Oracle, MeshListener {
    */
   private boolean reactionWasDueBeforeRejoin;
 
+  /** Whether a server is filling other storage. If that is memory, it is not among the joiners. */
+  private boolean movesToOtherStorage;
+
   private Holders holders = Holders.NONE;
   private MinimumPolicy policy = MinimumPolicy.NONE;
 
@@ -165,7 +168,7 @@ public final class HolderTracker implements Oracle, MeshListener {
   }
 
   boolean hasJoiners() {
-    return !joiners.isEmpty();
+    return !joiners.isEmpty() || movesToOtherStorage;
   }
 
   /** Returns whether these servers are certain to have a current copy of every stored record. */
@@ -229,10 +232,11 @@ public final class HolderTracker implements Oracle, MeshListener {
     List.copyOf(servers.keySet()).stream()
         .filter(volume -> server.startParameters().names().contains(volume.pod()))
         .filter(volume -> usesOtherFiles(servers.get(volume), server))
-        .forEach(volume -> {
- erased(volume.pvcUid(), List.of());
- markChange();
-});
+        .forEach(
+            volume -> {
+              erased(volume.pvcUid(), List.of());
+              movesToOtherStorage = true;
+            });
     volumeOf(server)
         .ifPresent(
             volume -> {
@@ -345,6 +349,7 @@ public final class HolderTracker implements Oracle, MeshListener {
 
   private void setHolders(Holders next) {
     joiners.clear();
+    movesToOtherStorage = false;
     if (!next.equals(holders)) {
       earlier.add(holders);
       minimumMayBeTooLow |=
