@@ -4,7 +4,13 @@ import io.acko.adapters.simulation.aerospike.data.MigrationRate;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.Seed;
 import io.acko.adapters.simulation.engine.Trace;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.oracle.DelayedWriteDetector;
+import io.acko.adapters.simulation.oracle.HolderTracker;
+import io.acko.adapters.simulation.oracle.MinimumOracle;
+import io.acko.adapters.simulation.oracle.OracleViolations;
+import io.acko.adapters.simulation.oracle.SuccessorOracle;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.adapters.simulation.scenario.sequence.Event.Change;
 import io.acko.adapters.simulation.scenario.sequence.Event.Timing;
@@ -34,6 +40,7 @@ final class SequenceRun {
   private final ClusterUnderTest cluster;
   private final Judges judges;
   private final EventPlayer player;
+  private final OracleViolations violations;
   private final List<Branch> branches = new ArrayList<>();
 
   /**
@@ -58,6 +65,23 @@ final class SequenceRun {
     StoredAccounts accounts = new StoredAccounts(cluster.mesh());
     judges = new Judges(env, cluster, accounts, sequence.cluster().replicas());
     player = new EventPlayer(env, cluster, sequence.cluster(), judges.records());
+    violations = new OracleViolations(env.engine());
+    addOracles();
+  }
+
+  /** Adds the oracles of the random runs that check the minimum and the successor of a pod. */
+  private void addOracles() {
+    ObjectStore store = env.kubernetes().store();
+    HolderTracker holders =
+        new HolderTracker(env.engine(), env.kubernetes(), env.aerospike(), env.operator());
+    SuccessorOracle successors =
+        new SuccessorOracle(
+            env.kubernetes(), env.aerospike(), new DelayedWriteDetector(), violations);
+    store.listen(holders);
+    cluster.mesh().listen(holders);
+    store.listen(new MinimumOracle(env.engine(), store, cluster.mesh(), holders, violations));
+    store.listen(successors);
+    env.operator().addListener(successors);
   }
 
   static Result run(Sequence sequence, int traceKept) {
@@ -123,6 +147,9 @@ final class SequenceRun {
           new Failure(Requirement.SERVICE_RETURNS, "all pods can run, but no cluster serves"));
     }
     judges.end();
+    violations
+        .all()
+        .forEach(found -> judges.fail(new Failure(Requirement.ORACLES_PASS, found.toString())));
   }
 
   private void play(Event.Action action, List<Integer> pods) {
