@@ -332,7 +332,9 @@ final class EditRun implements MeshListener {
 
   private boolean asksForMachines() {
     return env.kubernetes().nodes().size() < ClusterSpec.MAX_SIZE
-        && ASKS_FOR_MACHINES.matcher(Problem.describe(cluster.status().problems())).find()
+        && cluster.status().problems().stream()
+            .map(Problem::action)
+            .anyMatch(ASKS_FOR_MACHINES.asPredicate())
         && env.user().pods().stream().anyMatch(pod -> pod.pod().node().isEmpty());
   }
 
