@@ -229,10 +229,11 @@ public final class HolderTracker implements Oracle, MeshListener {
     List.copyOf(servers.keySet()).stream()
         .filter(volume -> server.startParameters().names().contains(volume.pod()))
         .filter(volume -> usesOtherFiles(servers.get(volume), server))
-        .forEach(volume -> {
- erased(volume.pvcUid(), List.of());
- markChange();
-});
+        .forEach(
+            volume -> {
+              erased(volume.pvcUid(), List.of());
+              markChange();
+            });
     volumeOf(server)
         .ifPresent(
             volume -> {

@@ -27,7 +27,8 @@ public final class BulkFill {
     first.namespaces().forEach(data -> fill(env, data, percentFull, coldStart));
   }
 
-  private static void fill(SimulationEnvironment env, NodeNamespace data, int percentFull, Duration coldStart) {
+  private static void fill(
+      SimulationEnvironment env, NodeNamespace data, int percentFull, Duration coldStart) {
     Mesh mesh = env.aerospike().mesh();
     Server first = mesh.running().getFirst();
     long perNode = StorageUsage.of(first, data).total() * percentFull / 100 / RECORD_BYTES;
@@ -41,10 +42,6 @@ public final class BulkFill {
         data.namespace(),
         new BulkRecords(
             new BulkRecords.Profile(
-                0,
-                perPartition,
-                0,
-                env.engine().now().plus(Duration.ofDays(7)),
-                coldStart)));
+                0, perPartition, 0, env.engine().now().plus(Duration.ofDays(7)), coldStart)));
   }
 }
