@@ -20,11 +20,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.testcontainers.k3s.K3sContainer;
@@ -43,6 +45,7 @@ final class Installation implements AutoCloseable {
   private final KubernetesClient client;
   private final Deployment operator;
   private final Optional<PortForwardProxy> proxy;
+  private final List<Instant> operatorKills = new CopyOnWriteArrayList<>();
 
   Installation() {
     // Never ~/.kube/config, whose current context may be a cluster that is in use.
@@ -76,7 +79,12 @@ final class Installation implements AutoCloseable {
 
   /** Deletes every operator pod with the shortest grace period. The Deployment replaces them. */
   void killOperator() {
+    operatorKills.add(Instant.now());
     operatorPods().forEach(pod -> client.resource(pod).withGracePeriod(1).delete());
+  }
+
+  List<Instant> operatorKills() {
+    return List.copyOf(operatorKills);
   }
 
   /** Returns the path of a kubeconfig for the CLI. */

@@ -4,6 +4,8 @@ import static io.acko.bootstrap.blackbox.Waits.await;
 
 import com.aerospike.client.AerospikeException;
 import io.acko.bootstrap.blackbox.SoakTotals.Counter;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.DeleteOptionsBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -11,7 +13,9 @@ import io.fabric8.kubernetes.api.model.policy.v1.Eviction;
 import io.fabric8.kubernetes.api.model.policy.v1.EvictionBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.ExecWatch;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import java.io.OutputStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,18 +25,36 @@ import java.util.regex.Pattern;
 
 /** Acts on the pods and PVCs of a soak's cluster. */
 final class SoakAdministrator {
+  private static final String SERVER_CONTAINER = "aerospike-server";
   private static final String PVC_PREFIX = "data-";
   private static final Pattern STALE_PVC =
       Pattern.compile("PVC " + PVC_PREFIX + "(\\S+) holds stale data");
 
+  /**
+   * PID 1 ignores a SIGKILL from its own container. But PID 1 is the start script, and the server
+   * is its child. The script ends with the server's exit code.
+   */
+  private static final String KILL_SERVER =
+      """
+      for process in /proc/[0-9]*; do
+        read -r -d '' program < "$process/cmdline" || continue
+        if [[ $program == */asd ]]; then kill -KILL "${process#/proc/}"; fi
+      done
+      """;
+
+  private static final int EXIT_CODE_AFTER_SIGKILL = 137;
+
   private final ClusterUnderTest cluster;
   private final KubernetesClient withoutRetries;
+  private final SoakStalls stalls;
   private final SoakTotals totals;
   private final List<Pod> toEvict = new ArrayList<>();
   private int evictions;
 
-  SoakAdministrator(Installation installation, ClusterUnderTest cluster, SoakTotals totals) {
+  SoakAdministrator(
+      Installation installation, ClusterUnderTest cluster, SoakStalls stalls, SoakTotals totals) {
     this.cluster = cluster;
+    this.stalls = stalls;
     this.totals = totals;
     // The default client would repeat a refused eviction after a long delay.
     withoutRetries = installation.clientWithoutRetries();
@@ -46,8 +68,51 @@ final class SoakAdministrator {
     }
     // With a grace period of 0, the replacement could start while this server uses the volume.
     cluster.pod(name).withGracePeriod(1).delete();
+    stalls.serverStopped(Instant.now());
     totals.add(Counter.FAULTS, 1);
     await("the end of " + name).until(() -> current(pod).isEmpty());
+  }
+
+  /**
+   * Kills the process of a server, and waits until the kubelet has restarted its container.
+   *
+   * @throws IllegalStateException if the pod was replaced, or the container ended for another cause
+   */
+  void killServer(Pod pod) {
+    String name = pod.getMetadata().getName();
+    int restartsBefore = server(pod).getRestartCount();
+    stalls.serverStopped(Instant.now());
+    // The command ends together with the container, so its own exit code proves nothing.
+    try (ExecWatch _ =
+        cluster
+            .pod(name)
+            .inContainer(SERVER_CONTAINER)
+            .writingError(OutputStream.nullOutputStream())
+            .exec("bash", "-c", KILL_SERVER)) {
+      ContainerStatus restarted =
+          await("a restart of the container of " + name)
+              .until(
+                  () -> server(samePod(pod)), server -> server.getRestartCount() > restartsBefore);
+      ContainerStateTerminated end = restarted.getLastState().getTerminated();
+      if (end == null || end.getExitCode() != EXIT_CODE_AFTER_SIGKILL) {
+        throw new IllegalStateException("The server of " + name + " was not killed: " + restarted);
+      }
+    }
+    totals.add(Counter.SERVER_KILLS, 1);
+  }
+
+  private Pod samePod(Pod pod) {
+    String name = pod.getMetadata().getName();
+    return current(pod)
+        .orElseThrow(
+            () -> new IllegalStateException(name + " was deleted before its container restarted"));
+  }
+
+  private static ContainerStatus server(Pod pod) {
+    return pod.getStatus().getContainerStatuses().stream()
+        .filter(container -> container.getName().equals(SERVER_CONTAINER))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Starts to evict pods as if they shared a drained node. */
@@ -116,6 +181,7 @@ final class SoakAdministrator {
             .build();
     if (withoutRetries.pods().resource(pod).evict(eviction)) {
       evictions++;
+      stalls.serverStopped(Instant.now());
       totals.add(Counter.EVICTIONS, 1);
     }
   }

@@ -9,7 +9,7 @@ enum SoakExemption {
   DELETE_DURING_CHANGE,
   /** After the delete, a pod restarted on its PVC under {@code onPlannedRestart: Keep}. */
   RESTART_WITH_KEEP,
-  /** After the delete, a pod was deleted outside the operator and started on its PVC. */
+  /** After the delete, the soak deleted a pod or killed a server, which started on its PVC. */
   RESTART_AFTER_FAULT,
   /** After the delete, a pod was evicted and started on its PVC. */
   RESTART_AFTER_EVICTION,

@@ -9,6 +9,7 @@ import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
 import io.acko.adapters.testkit.cluster.Clusters;
 import io.acko.bootstrap.blackbox.SoakSpec.Change;
 import io.acko.bootstrap.blackbox.SoakSpec.Storage;
+import io.acko.bootstrap.blackbox.SoakStalls.Stall;
 import io.acko.bootstrap.blackbox.SoakTotals.Counter;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -29,7 +30,8 @@ import java.util.Set;
 
 /**
  * The soak of one cluster. Each step takes random actions on the stable cluster, waits until it is
- * stable again and audits every key. The seed fixes the choices, but not their timing.
+ * stable again, and checks the stalls, the settings and every key. The seed fixes the choices, but
+ * not their timing.
  */
 final class SoakRun {
   /** The nightly workflow looks for this file, which blocks a release. */
@@ -39,8 +41,10 @@ final class SoakRun {
   private static final int EXAMPLES = 5;
 
   private enum Action {
+    KILL_SERVER,
     KILL_POD,
     LOSE_VOLUME,
+    CHANGE_DYNAMICALLY,
     CHANGE_SPEC,
     REVERT_SPEC,
     RESTART,
@@ -54,6 +58,8 @@ final class SoakRun {
   private final SoakTotals totals;
   private final Random random;
   private final SoakAdministrator administrator;
+  private final SoakServers servers;
+  private final SoakStalls stalls = new SoakStalls();
   private final SoakHistory history = new SoakHistory();
   private final Set<String> seenEvents = new HashSet<>();
 
@@ -71,7 +77,8 @@ final class SoakRun {
     this.totals = totals;
     // The first values of Random are similar for consecutive seeds.
     random = new Random(new Random(seed).nextLong());
-    administrator = new SoakAdministrator(installation, cluster, totals);
+    administrator = new SoakAdministrator(installation, cluster, stalls, totals);
+    servers = new SoakServers(cluster);
     spec = SoakSpec.initial(seed);
   }
 
@@ -89,12 +96,12 @@ final class SoakRun {
   }
 
   private void playSteps(Duration duration) {
-    boolean dynamic = random.nextBoolean();
-    log("create in %s, dynamic configuration %b".formatted(cluster.namespace(), dynamic));
-    String patch = spec.patch(cluster.namespace()) + "enableDynamicConfigUpdate: " + dynamic;
-    submit(() -> cluster.create(patch));
-    awaitStable();
-    try (SoakWorkload workload = new SoakWorkload(cluster::readyIps, history, totals, seed);
+    log("create in " + cluster.namespace());
+    submit(() -> cluster.create(spec.patch(cluster.namespace())));
+    // The creation is not checked for stalls, because it includes the first pull of the image.
+    administrator.workUntil("a stable cluster", this::isStable);
+    try (SoakWorkload workload =
+            new SoakWorkload(cluster::readyIps, history, stalls, totals, seed);
         PodHistory pods = new PodHistory(cluster.databasePods())) {
       workload.load();
       Instant end = Instant.now().plus(duration);
@@ -143,16 +150,22 @@ final class SoakRun {
         });
 
     int stopped = pods.deleted().size() - stoppedBefore;
-    if (stopped > 0) {
+    if (stopped > 0 || actions.contains(Action.KILL_SERVER)) {
       coldStart(actions, administrator.evictions() > evictionsBefore)
           .ifPresent(history::coldStarted);
     }
     audit(workload);
+    checkStalls();
+    podNames().forEach(pod -> checkSettings(pod, spec.settings(cluster.namespace())));
     totals.add(Counter.PODS_STOPPED, stopped);
     totals.add(Counter.STEPS, 1);
   }
 
   private List<Action> drawActions() {
+    // Even the shortest soak tests that a restarted container keeps a dynamic change.
+    if (step == 1 || chance(20)) {
+      return List.of(Action.CHANGE_DYNAMICALLY, Action.KILL_SERVER);
+    }
     List<Action> actions = new ArrayList<>();
     actions.add(chance(15) ? Action.RESTART : Action.CHANGE_SPEC);
     if (chance(40)) {
@@ -169,19 +182,27 @@ final class SoakRun {
     }
     // A fault comes first, while every replica exists. Any later overlap is the operator's doing.
     if (chance(disruptionPercent)) {
-      boolean loseVolume = spec.storage() != Storage.MEMORY && chance(30);
-      actions.addFirst(loseVolume ? Action.LOSE_VOLUME : Action.KILL_POD);
+      actions.addFirst(drawFault());
     }
     return actions;
   }
 
+  private Action drawFault() {
+    if (spec.storage() != Storage.MEMORY && chance(30)) {
+      return Action.LOSE_VOLUME;
+    }
+    return chance(50) ? Action.KILL_SERVER : Action.KILL_POD;
+  }
+
   private void take(Action action) {
     switch (action) {
+      case KILL_SERVER -> killServer(drawPods(action, 1).getFirst());
+      case CHANGE_DYNAMICALLY -> changeDynamically();
       case KILL_POD, LOSE_VOLUME ->
           administrator.kill(drawPods(action, 1).getFirst(), action == Action.LOSE_VOLUME);
       case CHANGE_SPEC -> {
         Change change = Change.values()[random.nextInt(Change.values().length)];
-        apply("change " + change, spec.with(change, random));
+        apply("change " + change, spec.with(change, /* dynamically= */ chance(50), random));
       }
       case REVERT_SPEC -> apply("revert", specs.getFirst());
       case RESTART -> {
@@ -198,6 +219,37 @@ final class SoakRun {
     }
   }
 
+  /** Waits for the end of the change, so that every replica exists when a server is killed next. */
+  private void changeDynamically() {
+    Change change = step > 1 && chance(30) ? Change.REPLICATION_FACTOR : Change.CONFIG;
+    List<String> before = podUids();
+    apply("dynamic change " + change, spec.with(change, /* dynamically= */ true, random));
+    awaitStable();
+    if (!podUids().equals(before)) {
+      violation("a dynamic change replaced a pod");
+    }
+  }
+
+  private void killServer(Pod pod) {
+    administrator.killServer(pod);
+    log("the container restarted in the same pod");
+    // By the end of the step, the operator could have corrected a setting that the restart undid.
+    checkSettings(pod.getMetadata().getName(), spec.changedSettings());
+  }
+
+  private List<String> podNames() {
+    return cluster.databasePods().list().getItems().stream()
+        .map(pod -> pod.getMetadata().getName())
+        .toList();
+  }
+
+  private List<String> podUids() {
+    return cluster.databasePods().list().getItems().stream()
+        .map(pod -> pod.getMetadata().getUid())
+        .sorted()
+        .toList();
+  }
+
   private List<Pod> drawPods(Action action, int count) {
     List<Pod> pods = new ArrayList<>(cluster.databasePods().list().getItems());
     // The number of pods depends on timing, and must not affect later choices.
@@ -211,6 +263,9 @@ final class SoakRun {
     if (!next.equals(spec)) {
       log(what + " to " + next);
       submit(() -> cluster.patch(next.patch(cluster.namespace())));
+      if (next.replicas() != spec.replicas()) {
+        stalls.factorChanged(Instant.now());
+      }
       spec = next;
       specs.add(next);
       totals.add(Counter.SPEC_CHANGES, 1);
@@ -228,7 +283,13 @@ final class SoakRun {
   }
 
   private void awaitStable() {
-    administrator.workUntil("a stable cluster", () -> !administrator.isDraining() && isStable());
+    stalls.waitBegins();
+    administrator.workUntil(
+        "a stable cluster",
+        () -> {
+          stalls.observed(servers.state(), Instant.now());
+          return !administrator.isDraining() && isStable();
+        });
   }
 
   /** Asks the servers too, because the status is outdated after an eviction or an operator kill. */
@@ -259,7 +320,7 @@ final class SoakRun {
             cluster.events("RefillAbandoned").stream()
                 .map(event -> event.getMetadata().getResourceVersion())
                 .toList());
-    if (actions.contains(Action.KILL_POD)) {
+    if (actions.contains(Action.KILL_POD) || actions.contains(Action.KILL_SERVER)) {
       return Optional.of(SoakExemption.RESTART_AFTER_FAULT);
     }
     if (evicted) {
@@ -285,6 +346,24 @@ final class SoakRun {
     log("audited %d keys, excused %d deletes".formatted(reads.size(), audit.excused().size()));
     requireNone(audit.notKept(), "writes were lost or reverted");
     requireNone(audit.returned(), "deleted records returned");
+  }
+
+  private void checkStalls() {
+    for (Stall stall : stalls.takeStalls()) {
+      if (stalls.isExcused(stall, installation.operatorKills())) {
+        log("excused stall: " + stall);
+        totals.add(Counter.EXCUSED_STALLS, 1);
+      } else {
+        violation("stall without an excuse: " + stall);
+      }
+    }
+  }
+
+  private void checkSettings(String pod, Map<String, String> expected) {
+    List<String> wrong = servers.wrongSettings(pod, expected);
+    if (!wrong.isEmpty()) {
+      violation("settings differ from the spec: " + wrong);
+    }
   }
 
   private void requireNone(List<?> findings, String what) {

@@ -17,9 +17,11 @@ final class SoakTotals {
     OPERATIONS_IN_DOUBT,
     PODS_STOPPED,
     FAULTS,
+    SERVER_KILLS,
     EVICTIONS,
     OPERATOR_KILLS,
-    STALE_PVCS_DELETED
+    STALE_PVCS_DELETED,
+    EXCUSED_STALLS
   }
 
   private final Instant start = Instant.now();

@@ -15,6 +15,7 @@ import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
 import io.acko.bootstrap.blackbox.SoakTotals.Counter;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,6 +45,7 @@ final class SoakWorkload implements AutoCloseable {
 
   private final Supplier<List<String>> seeds;
   private final SoakHistory history;
+  private final SoakStalls stalls;
   private final SoakTotals totals;
   private final Random random;
   private final AtomicLong values = new AtomicLong();
@@ -51,9 +53,15 @@ final class SoakWorkload implements AutoCloseable {
   private final AtomicBoolean failed = new AtomicBoolean();
   private volatile AerospikeClient client;
 
-  SoakWorkload(Supplier<List<String>> seeds, SoakHistory history, SoakTotals totals, long seed) {
+  SoakWorkload(
+      Supplier<List<String>> seeds,
+      SoakHistory history,
+      SoakStalls stalls,
+      SoakTotals totals,
+      long seed) {
     this.seeds = seeds;
     this.history = history;
+    this.stalls = stalls;
     this.totals = totals;
     random = new Random(seed);
     client = Records.connect(seeds);
@@ -174,6 +182,7 @@ final class SoakWorkload implements AutoCloseable {
 
   private Write countInDoubt(AerospikeException failure) {
     failed.set(true);
+    stalls.writeFailed(Instant.now());
     totals.add(Counter.OPERATIONS_IN_DOUBT, 1);
     return new Write.InDoubt(failure.toString());
   }
