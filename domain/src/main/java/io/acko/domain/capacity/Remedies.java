@@ -319,7 +319,7 @@ final class Remedies {
     String text =
         switch (limits.medium()) {
           case FILES ->
-              "filesize to %dM%s and expand the volume if it has less than %dMi for %s"
+              "filesize to %dM%s and raise the volume's size if the spec has less than %dMi for %s"
                   .formatted(
                       mebibytes,
                       in(breach),

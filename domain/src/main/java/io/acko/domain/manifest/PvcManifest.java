@@ -4,7 +4,6 @@ import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
-import io.acko.domain.json.Quantity;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.RecordedDefaults;
@@ -54,7 +53,7 @@ public final class PvcManifest {
     return merged.build();
   }
 
-  /** The desired state of a PVC. Its request is lowered only to correct a failed expansion. */
+  /** The desired state of a PVC. {@link Pvc#nextRequest} decides its size. */
   public static Manifest of(ObservedCluster observed, Pvc pvc) {
     ClusterResource owner = observed.resource();
     PodProfile profile =
@@ -65,12 +64,6 @@ public final class PvcManifest {
         instanceof VolumeSource.PvcTemplate desired) {
       user = desired.metadata();
     }
-    // The API server accepts a lower request only if it still exceeds the capacity.
-    String floor = pvc.resizeError().isPresent() ? pvc.capacity() : pvc.requested();
-    String size =
-        pvc.desiredSize(observed)
-            .filter(desired -> pvc.isBound() && Quantity.isLarger(desired, floor))
-            .orElse(pvc.requested());
     ObjectRef ref = pvc.object().ref();
     JsonObject metadata =
         JsonObject.build()
@@ -87,7 +80,7 @@ public final class PvcManifest {
             .put("apiVersion", ref.kind().apiVersion())
             .put("kind", ref.kind().kind())
             .put("metadata", metadata)
-            .put("spec", JsonObject.of("resources", resources(size)))
+            .put("spec", JsonObject.of("resources", resources(pvc.nextRequest(observed))))
             .build());
   }
 

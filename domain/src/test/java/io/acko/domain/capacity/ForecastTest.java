@@ -221,7 +221,7 @@ class ForecastTest {
     assertThat(assess(Limit.USED, TIGHT, Kind.LOWER_LIMIT).remedies())
         .satisfiesExactly(
             limit -> assertThat(limit).startsWith("set stop-writes-used-pct"),
-            size -> assertThat(size).startsWith("set filesize").contains("expand the volume"),
+            size -> assertThat(size).startsWith("set filesize").contains("raise the volume's size"),
             pods -> assertThat(pods).startsWith("revert the edit, raise spec.size"));
   }
 

@@ -40,9 +40,10 @@ final class CapacityRules {
           ValidationRule.errorUnlessRunning(
               "storage-files-above-volume",
               "spec.aerospikeConfig.namespaces[*].storage-engine.filesize",
-              "with {}, the data files on volume '{}' can grow to {} MiB, but the volume "
-                  + "has only {} MiB, and the server crashes when it is full",
-              "reduce filesize or enlarge the volume",
+              "with {}, the data files on volume '{}' can grow to {} MiB, but the spec gives "
+                  + "the volume only {} MiB, and the server crashes when the volume is full",
+              "reduce filesize, or raise the volume's size in the spec; a PVC that already has "
+                  + "that capacity needs no expansion",
               input -> RackStorageLayout.of(input).flatMap(CapacityRules::aboveVolume).distinct()),
           ValidationRule.errorUnlessRunning(
               "memory-above-limit",
@@ -91,7 +92,7 @@ final class CapacityRules {
     for (var entry : last.entrySet()) {
       Volume volume = entry.getKey();
       BigInteger total = bytes.getOrDefault(volume, BigInteger.ZERO);
-      capacity(volume)
+      specifiedSize(volume)
           .filter(available -> new BigDecimal(total).compareTo(available) > 0)
           .map(available -> match(layout, entry.getValue(), volume, total, available))
           .ifPresent(matches::add);
@@ -113,8 +114,11 @@ final class CapacityRules {
         available.divide(MEBIBYTE, 0, RoundingMode.FLOOR));
   }
 
-  /** Returns the size of a volume in bytes, if the spec gives one. */
-  private static Optional<BigDecimal> capacity(Volume volume) {
+  /**
+   * Returns the size of a volume in bytes, if the spec gives one. The volumes of the present pods
+   * may be larger, but the operator ensures only this size for the PVC of a later pod.
+   */
+  private static Optional<BigDecimal> specifiedSize(Volume volume) {
     return switch (volume.source()) {
       case VolumeSource.PvcTemplate claim ->
           Optional.of(claim.size()).filter(PvcRules::isSize).flatMap(Quantity::parse);

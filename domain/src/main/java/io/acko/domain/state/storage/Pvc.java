@@ -107,7 +107,7 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
     return object.body().text("spec", "storageClassName").orElse("");
   }
 
-  /** Returns the requested size as a Kubernetes quantity. */
+  /** Returns the requested size as a Kubernetes quantity. The volume can be larger or smaller. */
   public String requested() {
     return object.body().text("spec", "resources", "requests", "storage").orElse("");
   }
@@ -130,8 +130,27 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
             .isPresent();
   }
 
-  /** Returns the size to request as a Kubernetes quantity; empty if the request should stay. */
-  public Optional<String> desiredSize(ObservedCluster observed) {
+  /**
+   * Returns the size that the PVC should request, as a Kubernetes quantity.
+   *
+   * <p>The request changes only if the volume is smaller than the spec requires. A local volume is
+   * often larger than the request, and its StorageClass allows no expansion. The API server would
+   * refuse a higher request for such a volume, even if the volume already has that size.
+   *
+   * <p>A request is lowered only to correct a failed expansion.
+   */
+  public String nextRequest(ObservedCluster observed) {
+    if (!isBound()) {
+      return requested();
+    }
+    return desiredSize(observed)
+        .filter(desired -> Quantity.isLarger(desired, capacity()))
+        .filter(desired -> Quantity.isLarger(desired, requested()) || resizeError().isPresent())
+        .orElse(requested());
+  }
+
+  /** Returns the size in the spec as a Kubernetes quantity; empty if it does not apply. */
+  private Optional<String> desiredSize(ObservedCluster observed) {
     boolean followsSpec = observed.spec().rack(rack).isPresent() || isTooSmall(observed);
     return followsSpec
             && storage(observed).pvcVolume(volume).map(Volume::source).orElse(null)

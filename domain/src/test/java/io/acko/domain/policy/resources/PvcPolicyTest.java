@@ -21,11 +21,14 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.storage.LocalPvcs;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PvcPolicyTest {
   private static final ObjectRef LAST = ObjectNames.pvc("data", "demo-0-2");
@@ -126,6 +129,25 @@ class PvcPolicyTest {
           .as(same)
           .isEmpty();
     }
+  }
+
+  /** The PVC requests 1Gi, as does the PVC of a pod that is added after the edit. */
+  @ParameterizedTest
+  @CsvSource({"8Gi, 2Gi, 1Gi", "8Gi, 8192Mi, 1Gi", "8Gi, 9Gi, 9Gi", "1Gi, 2Gi, 2Gi"})
+  void resizesOnlyAVolumeThatIsSmallerThanTheSpec(String capacity, String size, String request) {
+    TestCluster cluster = world("1Gi", true).withUnappliedSpec(spec(3, size, true));
+    JsonObject status = Doc.of("{status: {capacity: {storage: %s}}}".formatted(capacity));
+    for (String pod : cluster.podNames()) {
+      ObservedObject pvc = claim(cluster, ObjectNames.pvc("data", pod));
+      cluster.withObject(PvcFixtures.withBody(pvc, pvc.body().overlaidBy(status)));
+    }
+    boolean resizes = !request.equals("1Gi");
+
+    assertThat(cluster.reconcile().plan().steps())
+        .filteredOn(step -> step.target().kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM)
+        .map(step -> ((WriteStep.Apply) step).manifest().body())
+        .map(body -> body.text("spec", "resources", "requests", "storage").orElseThrow())
+        .isEqualTo(Collections.nCopies(resizes ? 3 : 0, request));
   }
 
   /** PVC templates are immutable, and recreating the StatefulSet would orphan its pods. */

@@ -43,7 +43,7 @@ class AdviceTest {
       value = {
         "3|" + FULL + "|raise spec.size to \\d, which restarts no pod.*kubectl patch.*",
         "8|" + FULL + "|set .*data-size to \\d+M",
-        "8|" + FILE + FULL + "|set filesize to \\d+M and expand the volume.*",
+        "8|" + FILE + FULL + "|set filesize to \\d+M and raise the volume.*",
         "8|storage-engine.device[0]=/a storage-engine.device[0].free_wblocks=30 "
             + FULL
             + "|.*each device to \\d+Mi.*",
