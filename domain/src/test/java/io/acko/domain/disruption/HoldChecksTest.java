@@ -72,6 +72,15 @@ class HoldChecksTest {
   }
 
   @Test
+  void removalOfTheThresholdIsAdvisedUnlessARecordHasExpired() {
+    String advice = "if no record has a TTL, remove evict-used-pct";
+    assertRefused(evicting("{}"), SafetyCheck.NO_RECORDS_EVICTED, advice);
+
+    TestCluster expiring = evicting("{}").reporting("namespace/test/expired_objects", "1");
+    assertThat(blockers(expiring, RESTART).getFirst().message()).doesNotContain(advice);
+  }
+
+  @Test
   void holdWhoseEndWouldGetTheServersKilledIsNotReliedOn() {
     TestCluster cluster =
         prepared(3, "{podSpec: {aerospikeContainer: {resources: {limits: {memory: 1280Mi}}}}}")

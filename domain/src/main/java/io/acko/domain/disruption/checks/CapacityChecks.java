@@ -75,15 +75,19 @@ public final class CapacityChecks {
    * was empty in that cycle and reports 0.
    */
   public static boolean awaitsTtlCount(SafetyContext context, Usage breach) {
-    List<ObservedNamespace> shares =
-        context.nodes().stream()
-            .flatMap(node -> node.namespaces().known().stream())
-            .flatMap(all -> Stream.ofNullable(all.get(breach.namespace())))
-            .toList();
+    List<ObservedNamespace> shares = shares(context, breach);
     return breach.evicts()
         && isRecounting(context)
         && shares.stream().noneMatch(ObservedNamespace::hasExpirations)
         && !shares.stream().allMatch(one -> one.storage().contents().recordsWithoutTtl().is(0L));
+  }
+
+  /** Returns what each node reports about the namespace of the breach. */
+  private static List<ObservedNamespace> shares(SafetyContext context, Usage breach) {
+    return context.nodes().stream()
+        .flatMap(node -> node.namespaces().known().stream())
+        .flatMap(all -> Stream.ofNullable(all.get(breach.namespace())))
+        .toList();
   }
 
   /** Blocks a disruption while a namespace rejects writes, unless the disruption adds room. */
@@ -120,9 +124,25 @@ public final class CapacityChecks {
                       _ ->
                           assessment.describe(breach)
                               + "; "
-                              + CapacityFacts.advice(context, assessment)));
+                              + CapacityFacts.advice(context, assessment)
+                              + adviceWithoutTtls(context, breach)));
     }
     return context.dataLossOverride().failures(risks, _ -> Loss.EVICTED_RECORDS);
+  }
+
+  /**
+   * Returns a further way out for a user whose records have no TTL. The operator must assume TTLs
+   * whenever the servers' counts are out of date, and a server above its threshold stops counting.
+   * The result is the empty string if a record has expired, which proves that TTLs are in use.
+   */
+  private static String adviceWithoutTtls(SafetyContext context, Usage breach) {
+    boolean isThreshold =
+        breach.limit() == Limit.EVICT_USED || breach.limit() == Limit.EVICT_INDEXES;
+    if (!isThreshold
+        || shares(context, breach).stream().anyMatch(ObservedNamespace::hasExpirations)) {
+      return "";
+    }
+    return "; if no record has a TTL, remove %s instead".formatted(breach.limit().setting());
   }
 
   static List<String> checkCapacity(SafetyContext context, Reading<List<Assessment>> forecast) {

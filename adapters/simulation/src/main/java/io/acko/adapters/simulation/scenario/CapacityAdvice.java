@@ -16,6 +16,9 @@ record CapacityAdvice(String text) {
    */
   private static final Pattern EDIT = Pattern.compile("(?:set|raise|and) ([a-z.-]+) to (\\d+)(M?)");
 
+  private static final Pattern REMOVAL =
+      Pattern.compile("if no record has a TTL, remove ([a-z-]+)");
+
   private static final Pattern COMMAND = Pattern.compile("asinfo -v '([^']+)'");
   private static final Pattern SEPARATOR = Pattern.compile(", or |; ");
 
@@ -32,6 +35,11 @@ record CapacityAdvice(String text) {
         .toList();
   }
 
+  /** Returns the remedies that only a user whose records have no TTL can follow. */
+  static List<CapacityAdvice> withoutTtlsIn(String message) {
+    return REMOVAL.matcher(message).results().map(one -> new CapacityAdvice(one.group())).toList();
+  }
+
   boolean needsRevertFirst() {
     return text.startsWith("revert the edit,");
   }
@@ -45,6 +53,9 @@ record CapacityAdvice(String text) {
     for (MatchResult edit : EDIT.matcher(text).results().toList()) {
       long unit = edit.group(3).isEmpty() ? 1 : 1L << 20;
       edited = edited.with(setting(edit.group(1)), Long.parseLong(edit.group(2)) * unit);
+    }
+    for (MatchResult removal : REMOVAL.matcher(text).results().toList()) {
+      edited = edited.with(setting(removal.group(1)), 0);
     }
     return edited;
   }

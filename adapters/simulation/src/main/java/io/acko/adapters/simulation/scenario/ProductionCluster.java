@@ -194,6 +194,10 @@ final class ProductionCluster {
     }
   }
 
+  boolean usesTtls() {
+    return ttlPercent > 0;
+  }
+
   /** Applies the spec with this sizing. */
   void apply(Sizing sizing) {
     SpecBuilder spec = env.user().spec();

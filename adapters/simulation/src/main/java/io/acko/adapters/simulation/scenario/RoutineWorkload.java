@@ -202,7 +202,7 @@ final class RoutineWorkload {
     List<CapacityAdvice> followed = new ArrayList<>();
     boolean postponed = false;
     while (wait.isPresent() && !hasFailed()) {
-      List<CapacityAdvice> alternatives = CapacityAdvice.in(wait.get());
+      List<CapacityAdvice> alternatives = usableAdvice(wait.get());
       if (alternatives.isEmpty()) {
         version -= upgrades ? 1 : 0;
         spec.image(formerImage);
@@ -235,6 +235,12 @@ final class RoutineWorkload {
         wait = apply(edit.apply(sizing));
       }
     }
+  }
+
+  /** The user gives up an eviction threshold only if nothing else helps and no record has a TTL. */
+  private List<CapacityAdvice> usableAdvice(String message) {
+    List<CapacityAdvice> room = CapacityAdvice.in(message);
+    return room.isEmpty() && !cluster.usesTtls() ? CapacityAdvice.withoutTtlsIn(message) : room;
   }
 
   /** Returns the message with which the change waits for room; empty if it has finished. */

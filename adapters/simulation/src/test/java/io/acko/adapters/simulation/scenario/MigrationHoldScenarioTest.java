@@ -460,11 +460,18 @@ class MigrationHoldScenarioTest {
 
   @Test
   @Tag("full")
-  void changesWaitIfTheEndOfAHoldWouldEvict() {
+  void changesThatCouldEvictAtTheEndOfAHoldWaitUntilTheThresholdIsRemoved() {
     spec.expiration(true).storageEngine(JsonObject.build().put("evict-used-pct", 65).build());
     startFilledTo(55);
 
     assertChangesWait();
+
+    // The status advises this edit to a user whose records have no TTL.
+    List<Server> before = servers();
+    cluster.edit(it -> it.storageEngine(JsonObject.EMPTY));
+    cluster.await(() -> !servers().equals(before));
+    assertThat(servers())
+        .allMatch(server -> server.setting("test", "storage-engine.evict-used-pct") == 0);
   }
 
   @Test

@@ -94,6 +94,7 @@ class PastFailuresTest {
     "the clock is a day behind when a scale-down is reverted, durability, 3007261",
     "a machine dies with an old pod and one that has just joined, durability, 3007741",
     "evicted records return to a pod that has gained partitions, routine, 3008250",
+    "an empty server starts above its threshold and no record has a TTL, routine, 3009010",
     "the factor is lowered to 2 after two pods have lost their records, short, 3008533",
     "a migration setting is edited while a drained pod begins a hold, short, 3007814",
     "a loss is reported cautiously after a lower factor, short, 98",
