@@ -91,9 +91,19 @@ record KubeconfigContext(KubeconfigEntry cluster, KubeconfigEntry user, String n
           .map(Path::of)
           .toList();
     }
-    String home = environment.getOrDefault("HOME", environment.getOrDefault("USERPROFILE", ""));
-    Path standard = Path.of(home, ".kube", "config");
-    return standard.toFile().length() > 0 ? List.of(standard) : List.of();
+    return standardFile(environment).filter(file -> file.toFile().length() > 0).stream().toList();
+  }
+
+  /**
+   * Returns the path of {@code ~/.kube/config}; empty if there is no home directory. The current
+   * directory is no substitute, because a kubeconfig can run commands.
+   */
+  static Optional<Path> standardFile(Map<String, String> environment) {
+    return Stream.of("HOME", "USERPROFILE")
+        .map(variable -> environment.getOrDefault(variable, ""))
+        .filter(home -> !home.isBlank())
+        .findFirst()
+        .map(home -> Path.of(home, ".kube", "config"));
   }
 
   private static KubeconfigContext ofFiles(List<Path> paths, Optional<String> requested) {

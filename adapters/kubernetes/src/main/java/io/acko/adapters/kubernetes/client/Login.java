@@ -30,6 +30,7 @@ final class Login {
   private final Optional<String> certificate;
   private final ReentrantLock renewal = new ReentrantLock();
   private volatile Credential current;
+  private volatile boolean hasReadTokenFile;
 
   /**
    * What proves the user's identity.
@@ -68,7 +69,19 @@ final class Login {
 
   Credential current() throws IOException {
     Credential known = current;
-    return clock.instant().isBefore(known.expires()) ? known : renew(known);
+    if (clock.instant().isBefore(known.expires())) {
+      return known;
+    }
+    try {
+      return renew(known);
+    } catch (IOException failed) {
+      // A token file is only read again after a fixed period, so its last token may still be valid.
+      // If the API server rejects that token, the next renewal reports the problem with the file.
+      if (user.has("tokenFile")) {
+        return known;
+      }
+      throw failed;
+    }
   }
 
   /** Replaces an outdated credential, unless another request has done that meanwhile. */
@@ -159,10 +172,16 @@ final class Login {
         Optional.empty(), pem, "no credentials are set; add a token, a client-certificate or exec");
   }
 
+  /** As in client-go, the field {@code token} applies only until the file has been read once. */
   private Optional<String> tokenFromFile() {
     try {
-      return user.file("tokenFile");
+      Optional<String> token = user.file("tokenFile");
+      hasReadTokenFile = true;
+      return token;
     } catch (IllegalStateException unreadable) {
+      if (hasReadTokenFile) {
+        throw unreadable;
+      }
       return Optional.of(user.text("token").orElseThrow(() -> unreadable));
     }
   }

@@ -73,15 +73,15 @@ public final class InformerClusterWatch implements ClusterWatch {
 
   /**
    * Returns whether the caches of all namespaces have completed their initial lists. This does not
-   * wait for a namespace in which the operator was ever forbidden to list AerospikeClusters, but at
-   * least one namespace must have synced.
+   * wait for a namespace in which the operator is forbidden to list AerospikeClusters, but at least
+   * one namespace must have synced.
    */
   @Override
   public boolean synced() {
     List<NamespaceInformers> notSynced =
         all().stream().filter(caches -> caches.unsynced().isPresent()).toList();
     return notSynced.size() < all().size()
-        && notSynced.stream().allMatch(NamespaceInformers::wasForbidden);
+        && notSynced.stream().allMatch(NamespaceInformers::isForbidden);
   }
 
   @Override
@@ -99,9 +99,9 @@ public final class InformerClusterWatch implements ClusterWatch {
     TreeMap<String, Duration> oldest = new TreeMap<>();
     Instant now = time.now();
     for (NamespaceInformers caches : all()) {
-      // If listing was ever forbidden in a namespace, the namespace may have been deleted. Leave
+      // If listing is forbidden in a namespace, the namespace may have been deleted. Leave
       // out its cache ages, because the operator must stay ready for the other namespaces.
-      if (all().size() > 1 && caches.wasForbidden()) {
+      if (all().size() > 1 && caches.isForbidden()) {
         continue;
       }
       caches

@@ -66,11 +66,16 @@ final class InformerErrors implements ExceptionHandler {
   }
 
   /**
-   * Returns whether listing was ever forbidden, as after a namespace and its RoleBinding were
-   * deleted.
+   * Returns whether listing was forbidden and has not worked since, as after a namespace and its
+   * RoleBinding were deleted.
    */
-  boolean wasForbidden() {
+  boolean isForbidden() {
     return forbidden;
+  }
+
+  /** Records that the informer works again. fabric8 reports only failures to this handler. */
+  void recovered() {
+    forbidden = false;
   }
 
   private static int code(Throwable failure) {

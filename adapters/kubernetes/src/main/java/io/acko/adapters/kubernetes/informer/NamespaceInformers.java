@@ -197,9 +197,9 @@ final class NamespaceInformers {
     return notSynced;
   }
 
-  /** Returns whether the informer of AerospikeClusters has ever received a 403. */
-  boolean wasForbidden() {
-    return errors(ObjectKind.AEROSPIKE_CLUSTER).wasForbidden();
+  /** Returns whether the informer of AerospikeClusters has received a 403 and has not recovered. */
+  boolean isForbidden() {
+    return errors(ObjectKind.AEROSPIKE_CLUSTER).isForbidden();
   }
 
   /** Returns why a kind has not completed its initial list, if a request has failed. */
@@ -228,7 +228,11 @@ final class NamespaceInformers {
 
   /** Returns a kind whose informer is disconnected from the API server. */
   Optional<ObjectKind> unwatched() {
-    return firstThat(informer -> !informer.isWatching() && !reachable.contains(informer));
+    return firstThat(informer -> !isConnected(informer));
+  }
+
+  private boolean isConnected(SharedIndexInformer<?> informer) {
+    return informer.isWatching() || reachable.contains(informer);
   }
 
   private Optional<ObjectKind> firstThat(
@@ -263,7 +267,10 @@ final class NamespaceInformers {
         .findFirst();
   }
 
-  /** Compares each cache that has been idle for long with a list from the API server. */
+  /**
+   * Compares each cache that has been idle for long with a list from the API server. Also notices
+   * that a forbidden namespace can be read again.
+   */
   void check(Instant now) {
     informers.forEach(
         (kind, informer) -> {
@@ -272,6 +279,9 @@ final class NamespaceInformers {
             check(kind, informer, now);
           }
         });
+    if (isConnected(clusters)) {
+      errors(ObjectKind.AEROSPIKE_CLUSTER).recovered();
+    }
   }
 
   /**

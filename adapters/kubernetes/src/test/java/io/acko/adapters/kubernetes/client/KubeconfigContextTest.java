@@ -1,6 +1,7 @@
 package io.acko.adapters.kubernetes.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.io.File;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KubeconfigContextTest {
   private static final String TWO_CONTEXTS =
@@ -128,6 +130,37 @@ class KubeconfigContextTest {
     assertThat(login.current().authorization()).contains("Bearer old");
     now.set(Instant.EPOCH.plusSeconds(60));
     assertThat(login.current().authorization()).contains("Bearer new");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tokenFile: token", "tokenFile: token, token: outdated"})
+  void theLastTokenIsUsedWhileItsFileIsUnreadable(String user) throws IOException {
+    Path token = Path.of(write("token", "old"));
+    var context = inPod(write("config", TWO_CONTEXTS.replace("tokenFile: token", user)));
+    var now = new AtomicReference<>(Instant.EPOCH);
+    Login login = new Login(context, now::get);
+    now.set(Instant.EPOCH.plusSeconds(60));
+
+    Files.writeString(token, "");
+    assertThat(login.current().authorization()).contains("Bearer old");
+    Files.delete(token);
+    Login.Credential last = login.current();
+    assertThat(last.authorization()).contains("Bearer old");
+    assertThatIOException()
+        .as("after the API server has rejected the token")
+        .isThrownBy(() -> login.renew(last))
+        .withMessageContaining("cannot read the file in tokenFile");
+
+    Files.writeString(token, "new");
+    assertThat(login.current().authorization()).contains("Bearer new");
+  }
+
+  @Test
+  void withoutAHomeDirectoryThereIsNoStandardFile() {
+    assertThat(KubeconfigContext.standardFile(Map.of())).isEmpty();
+    assertThat(KubeconfigContext.standardFile(Map.of("HOME", ""))).isEmpty();
+    assertThat(KubeconfigContext.standardFile(Map.of("HOME", "", "USERPROFILE", "/me")))
+        .contains(Path.of("/me/.kube/config"));
   }
 
   private static KubeconfigContext inPod(String files) {
