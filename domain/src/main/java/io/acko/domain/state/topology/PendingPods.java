@@ -184,8 +184,8 @@ public final class PendingPods {
   }
 
   /**
-   * Reports a server that closes new connections. It must have been ready before, because a proxy
-   * in the pod also closes connections while the server is starting.
+   * Reports a server that closes new connections. It must have been ready before and must not be
+   * stopping, because a proxy in the pod also closes connections while the server does not listen.
    */
   private Optional<Problem> closesConnections(ObservedPod pod) {
     boolean closes =
@@ -193,7 +193,8 @@ public final class PendingPods {
             .node(pod.name())
             .unknownReason()
             .equals(Optional.of(AerospikeEndpoint.CONNECTION_CLOSED));
-    if (!closes || !(pod.isServerReady() || hasServed(pod))) {
+    boolean stops = pod.terminating() || pod.server().isKnownToBeDown();
+    if (!closes || stops || !(pod.isServerReady() || hasServed(pod))) {
       return Optional.empty();
     }
     return Optional.of(

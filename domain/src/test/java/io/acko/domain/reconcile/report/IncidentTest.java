@@ -171,16 +171,28 @@ class IncidentTest {
 
   @Test
   void namesTheConnectionLimitIfAServerClosesConnections() {
+    assertThat(reasonsIfConnectionsAreClosed()).containsExactly(Reason.SERVER_CLOSES_CONNECTIONS);
+  }
+
+  @Test
+  void doesNotBlameTheConnectionLimitIfTheServerStops() {
+    headline();
+
+    cluster.pod(POD).server(ServerContainerState.ENDED);
+    assertThat(reasonsIfConnectionsAreClosed()).doesNotContain(Reason.SERVER_CLOSES_CONNECTIONS);
+
+    cluster.pod(POD).server(ServerContainerState.READY).terminating();
+    assertThat(reasonsIfConnectionsAreClosed()).doesNotContain(Reason.SERVER_CLOSES_CONNECTIONS);
+  }
+
+  private List<Reason> reasonsIfConnectionsAreClosed() {
     ObservedCluster observed =
         cluster
             .observed()
             .withNodes(
                 new TreeMap<>(
                     Map.of(POD, new Reading.Unknown<>(AerospikeEndpoint.CONNECTION_CLOSED))));
-
-    assertThat(new PendingPods(observed).problems(Instant.EPOCH))
-        .extracting(Problem::reason)
-        .containsExactly(Reason.SERVER_CLOSES_CONNECTIONS);
+    return new PendingPods(observed).problems(Instant.EPOCH).stream().map(Problem::reason).toList();
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.acko.adapters.aerospike.info;
 import com.aerospike.client.AerospikeException;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,6 +61,7 @@ final class ParallelInfoExecutor {
     try (InfoConnection server = InfoConnection.open(address, deadline)) {
       return query.ask(server);
     } catch (ConnectionClosedException closed) {
+      requireListener(address, deadline);
       // The server closed the connection without a response, for example because it has reached its
       // connection limit (proto-fd-max). Try the admin port, if there is one. The service port
       // comes first, because only a response there shows that the node serves clients.
@@ -72,6 +74,16 @@ final class ParallelInfoExecutor {
         throw closed;
       }
     }
+  }
+
+  /**
+   * Throws if the server no longer listens. While the kernel ends a killed server, it still accepts
+   * connections for that server, and then resets them. Only a second connection distinguishes this
+   * from a running server that closes connections.
+   */
+  private static void requireListener(InetSocketAddress address, Deadline deadline)
+      throws IOException {
+    InfoConnection.open(address, deadline).close();
   }
 
   private static <T> Reading<T> reading(Future<T> response, Duration timeout)

@@ -10,6 +10,7 @@ import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -119,6 +120,26 @@ class InfoProtocolReaderTest {
   void stoppedNodeIsUnknown() throws IOException {
     servers.behave("A2", new ServerBehaviour.Refusing());
     assertThat(why(ask().get("pod-A2"))).startsWith("connection refused");
+  }
+
+  @Test
+  void serverThatEndsDuringTheQueryCountsAsStopped() throws IOException {
+    InetAddress host = InetAddress.getByName("127.0.0.1");
+    try (ServerSocket ending = new ServerSocket(0, 5, host)) {
+      var endpoint = new AerospikeEndpoint("killed", host.getHostAddress(), ending.getLocalPort());
+      Thread.ofVirtual().start(() -> endAtFirstConnection(ending));
+
+      assertThat(why(probe.read(List.of(endpoint), LONG).get("killed")))
+          .isEqualTo(AerospikeEndpoint.CONNECTION_REFUSED);
+    }
+  }
+
+  private static void endAtFirstConnection(ServerSocket listener) {
+    try (Socket _ = listener.accept()) {
+      listener.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Test
