@@ -18,6 +18,7 @@ import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.BackupScheduleSpec;
+import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupScheduleStatus;
 import io.acko.domain.status.BackupState;
 import io.acko.domain.status.BackupStatus;
@@ -29,6 +30,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RetentionPolicyTest {
 
@@ -76,6 +79,23 @@ class RetentionPolicyTest {
         new JobResult.Listed(6, days(1, 2, 3), Optional.empty(), List.of());
 
     assertThat(select("{\"maxCount\":4}", truncated)).isEqualTo(days(1, 2));
+  }
+
+  /** A pending restore has yet to read its backup, and the user can retry a failed restore. */
+  @ParameterizedTest
+  @CsvSource({"PENDING, true", "RUNNING, true", "FAILED, true", "COMPLETED, false"})
+  void keepsTheBackupOfARestoreUntilItHasCompleted(BackupPhase phase, boolean kept) {
+    JsonObject manifest =
+        Doc.of(
+            "{metadata: {name: undo}, spec: {clusterName: demo, source: {pvc: {claimName: backups}}, backupId: %s}}"
+                .formatted(days(1).getFirst().text()));
+    BackupObservation observed =
+        observe(
+            schedule("demo", "backups", 33, BackupScheduleStatus.NONE),
+            BackupFixtures.restore(manifest, BackupFixtures.status(phase, "")));
+
+    assertThat(RetentionPolicy.withoutRestored(days(1, 2), observed))
+        .isEqualTo(kept ? days(2) : days(1, 2));
   }
 
   @Test

@@ -226,6 +226,40 @@ class SoleBlockerTest {
     assertBlockedOnlyBy(SafetyCheck.METADATA_PERSISTED, cluster, hibernation(cluster));
   }
 
+  /** At the resume, the servers would drop the records that expire before the cutoff. */
+  @Test
+  void cutoffOfAnEarlierEvictionBlocksHibernation() {
+    TestCluster cluster =
+        TestCluster.stable(Clusters.persistent(3))
+            .reporting("namespace/test/smd_evict_void_time", "900000000")
+            .later(Duration.ofMinutes(10));
+
+    assertBlockedOnlyBy(SafetyCheck.NO_RECORDS_EVICTED, cluster, hibernation(cluster));
+  }
+
+  /** The servers would resume with files of 4 GiB, in which their records would stop writes. */
+  @Test
+  void recordsThatWouldNotFitAtTheResumeBlockHibernation() {
+    TestCluster cluster =
+        TestCluster.stable(Clusters.persistent(3))
+            .reporting("namespace/test/storage-engine", "device")
+            .reporting("namespace/test/storage-engine.file[0]", "/opt/aerospike/data/test.dat")
+            .reporting("namespace/test/storage-engine.filesize", String.valueOf(8L << 30))
+            .reporting("namespace/test/storage-engine.file[0].free_wblocks", "600")
+            .reporting("namespace/test/data_used_pct", "40")
+            .later(Duration.ofMinutes(10));
+
+    assertBlockedOnlyBy(SafetyCheck.ENOUGH_CAPACITY, cluster, hibernation(cluster));
+  }
+
+  @Test
+  void unknownUsageBlocksHibernation() {
+    TestCluster cluster = TestCluster.stable(Clusters.persistent(3));
+    cluster.pod(OTHER).responses().set("namespace/test/data_used_bytes", "unknown");
+
+    assertBlockedOnlyBy(SafetyCheck.USAGE_KNOWN, cluster, hibernation(cluster));
+  }
+
   private static void assertBlockedOnlyBy(
       SafetyCheck check, TestCluster cluster, DisruptionRequest request) {
     SafetyResult result = DisruptionGuard.check(cluster.safety(), request);

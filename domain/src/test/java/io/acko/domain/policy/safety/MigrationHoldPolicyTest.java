@@ -122,6 +122,27 @@ class MigrationHoldPolicyTest {
     assertThat(cluster.status().problem(Reason.MIGRATIONS_HELD)).isEmpty();
   }
 
+  /** A hold until the remaining two nodes are members would end at once. */
+  @Test
+  void restartedServerHoldsAgainUntilTheAbsentPodIsBack() {
+    holdWithoutLastPod(cluster.toldToHold(UNLIMITED));
+    cluster
+        .later(Duration.ofMinutes(1))
+        .pod("demo-0-1")
+        .restartContainer()
+        .responses()
+        .set("statistics/uptime", "20")
+        .set("service/migrate-threads", "1")
+        .set("service/migrate-max-num-incoming", "4");
+
+    assertThat(new MigrationHoldPolicy().evaluate(cluster.context()))
+        .isInstanceOfSatisfying(
+            PolicyResult.Apply.class,
+            apply ->
+                assertThat(SentRequests.in(apply.steps()))
+                    .isEqualTo(Map.of("demo-0-1", MigrationRequest.holdUntil(3))));
+  }
+
   @Test
   void endsTheHoldThatARemovedPodHasBegun() {
     TestCluster shrinking = ScaleDowns.scalingDown(3, 2).withAgents();
