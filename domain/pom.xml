@@ -120,6 +120,7 @@
                 <test>io.acko.domain.failure.*</test>
                 <test>io.acko.domain.observation.PodAdmissionTest</test>
                 <test>io.acko.domain.policy.preflight.SuccessorCheckTest</test>
+                <test>io.acko.domain.policy.preflight.SuccessorNeedsTest</test>
                 <test>io.acko.domain.policy.resources.RepairPolicyTest</test>
                 <test>io.acko.domain.reconcile.OutcomeEvaluatorRulesTest</test>
               </targetTests>

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +35,8 @@ public final class NetworkPolicyManifest {
    * policy as the operator.
    */
   private static final String OPERATOR_NAMESPACE = PersistedKey.OPERATOR_NAMESPACE.key();
+
+  private static final Pattern PORT = Pattern.compile("[0-9]{1,5}");
 
   /**
    * A set of ports, and the NetworkPolicy peers that may reach them. Without peers, the ports are
@@ -71,6 +74,7 @@ public final class NetworkPolicyManifest {
       AdminPort.of(spec, config, observed.resource().defaults())
           .ifPresent(port -> admin.ports().add(port));
     }
+    internal.ports().addAll(earlierInternalPorts(observed, ref));
     // The operator must still reach pods that run with an earlier configuration.
     observed.pods().forEach(pod -> servicePorts.add(pod.network().servicePort()));
     observed
@@ -99,6 +103,36 @@ public final class NetworkPolicyManifest {
                 .put(
                     "ingress",
                     JsonArray.of(rules.map(NetworkPolicyManifest::kubernetes).toList())));
+  }
+
+  /**
+   * After a change of the fabric port, a restarted pod can join only if it reaches the other pods
+   * on their old port. The ports of the applied spec therefore stay open until the change is
+   * complete. The change may be reverted or replaced halfway, so the ports of the existing policy
+   * also stay open while a pod runs with another configuration.
+   */
+  private static List<Integer> earlierInternalPorts(ObservedCluster observed, ObjectRef policy) {
+    Stream<Integer> applied =
+        observed.resource().appliedSpec().stream()
+            .flatMap(ServerConfig::ofRacks)
+            .map(ServerConfig::fabricPort);
+    // In both kinds of policy, the first rule has the internal ports.
+    Stream<Integer> existing =
+        observed.object(policy).stream()
+            .flatMap(object -> object.body().objects("spec", "ingress").limit(1))
+            .flatMap(rule -> Stream.concat(Stream.of(rule), rule.objects("toPorts")))
+            .flatMap(ports -> ports.objects("ports"))
+            .flatMap(port -> port.text("port").filter(PORT.asMatchPredicate()).stream())
+            .map(Integer::valueOf);
+    return (hasOutdatedServer(observed) ? Stream.concat(applied, existing) : applied).toList();
+  }
+
+  private static boolean hasOutdatedServer(ObservedCluster observed) {
+    List<String> desired =
+        RemovedRacks.withDesired(observed).stream()
+            .map(rack -> ServerConfig.of(observed.spec(), rack).hash(observed.names()))
+            .toList();
+    return observed.pods().stream().anyMatch(pod -> !desired.contains(pod.runningHash()));
   }
 
   /**

@@ -44,6 +44,31 @@ public final class SuccessorPod {
         .build();
   }
 
+  /**
+   * Returns whether the pod mounts a Secret or a ConfigMap of the user, or takes environment
+   * variables from one.
+   */
+  public static boolean readsObjectsOfUser(JsonObject podSpec) {
+    boolean mounts =
+        podSpec
+            .objects("volumes")
+            .filter(volume -> !volume.has("name", VolumeLayout.CONFIG_MAP_VOLUME))
+            .anyMatch(
+                volume -> Stream.of("secret", "configMap", "projected").anyMatch(volume::has));
+    return mounts
+        || Stream.of("initContainers", "containers")
+            .flatMap(podSpec::objects)
+            .anyMatch(SuccessorPod::takesVariablesFromObjects);
+  }
+
+  private static boolean takesVariablesFromObjects(JsonObject container) {
+    return container.objects("envFrom").findAny().isPresent()
+        || container
+            .objects("env")
+            .map(variable -> variable.map("valueFrom"))
+            .anyMatch(source -> source.has("secretKeyRef") || source.has("configMapKeyRef"));
+  }
+
   private static JsonObject labels(RackStatefulSet set, String pod) {
     return JsonObject.build()
         .put("statefulset.kubernetes.io/pod-name", pod)

@@ -297,7 +297,7 @@ public enum Reason implements ApiEnum {
   SUCCESSOR_CANNOT_START(
       "SuccessorCannotStart",
       Category.BLOCKED,
-      "a running pod is not restarted, because the API server would refuse its replacement or no Kubernetes node could run it",
+      "a running pod is not restarted, because its replacement would be refused, or would lack something that it needs to start",
       "correct the cause that the message names" + LastResort.SKIP_PREFLIGHT.text()),
   PREFLIGHT_HAS_NO_ROOM(
       "PreflightHasNoRoom",

@@ -85,6 +85,22 @@ public final class OrderedPodCreation {
         && observed.pod(set.name() + "-" + (set.pods().indexOf(pod) + 1)).isPresent();
   }
 
+  /**
+   * Returns the first earlier pod that is not Ready. The StatefulSet would wait for that pod before
+   * it creates the given pod again.
+   */
+  public static Optional<ObservedPod> awaitedPod(
+      ObservedCluster observed, RackStatefulSet set, String pod) {
+    if (!applies(observed)) {
+      return Optional.empty();
+    }
+    return set.pods().stream()
+        .takeWhile(name -> !name.equals(pod))
+        .flatMap(name -> observed.pod(name).stream())
+        .filter(earlier -> !earlier.ready())
+        .findFirst();
+  }
+
   /** Returns the missing pods that are created only once this outdated pod has been restarted. */
   static List<String> podsBlockedBy(ObservedCluster observed, ObservedPod pod) {
     if (!applies(observed)

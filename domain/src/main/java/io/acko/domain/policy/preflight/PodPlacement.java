@@ -45,6 +45,7 @@ import java.util.stream.Stream;
  * @param preflights the preflights of the change, whose pods show what the real scheduler does
  * @param stopsNow true just before the pod is stopped; false if a spec change is checked before it
  *     is applied
+ * @param assumed the changes that happen before the scheduler looks at the pod
  */
 record PodPlacement(
     ObservedCluster observed,
@@ -52,7 +53,8 @@ record PodPlacement(
     List<Preflight> preflights,
     SchedulingCheck.Change change,
     String pod,
-    boolean stopsNow) {
+    boolean stopsNow,
+    Assumed assumed) {
   private static final BigDecimal MEBIBYTE = BigDecimal.valueOf(1 << 20);
 
   /**
@@ -62,6 +64,28 @@ record PodPlacement(
    * @param appliesToOwnNode whether the node on which the pod runs must meet it too
    */
   private record Constraint(String text, boolean appliesToOwnNode, Predicate<JsonObject> allows) {}
+
+  /**
+   * What differs from the observation when the pod is scheduled.
+   *
+   * @param stopped the pod that has left its Kubernetes node
+   * @param scheduled the Pending pods that have got a Kubernetes node
+   */
+  record Assumed(String stopped, List<Scheduled> scheduled) {}
+
+  /** A Pending pod, and the Kubernetes node that it is assumed to get. */
+  record Scheduled(SchedulingCheck.Change pod, JsonObject node) {}
+
+  /** Assumes only that the running pod of this name has left. */
+  PodPlacement(
+      ObservedCluster observed,
+      SchedulingFacts facts,
+      List<Preflight> preflights,
+      SchedulingCheck.Change change,
+      String pod,
+      boolean stopsNow) {
+    this(observed, facts, preflights, change, pod, stopsNow, new Assumed(pod, List.of()));
+  }
 
   /**
    * Returns the placement of the pod that the StatefulSet would create now, in place of the running
@@ -154,6 +178,42 @@ record PodPlacement(
         query.healthOf(),
         Optional.of(query.scheduling().map(scheduling::and).orElse(scheduling)),
         query.selectorsOf());
+  }
+
+  /**
+   * Returns the placement of a Pending pod, once the pod of this placement has stopped. Mutating
+   * admission is expected to treat both pods alike.
+   */
+  PodPlacement ofPending(RackStatefulSet set, String name) {
+    SchedulingConstraints own = SuccessorCheck.template(change.set());
+    SchedulingConstraints other =
+        SuccessorCheck.template(set)
+            .withMoreTolerations(
+                after().tolerations().stream()
+                    .filter(one -> !own.tolerations().contains(one))
+                    .toList());
+    if (other.requests().equals(own.requests())) {
+      other = other.withResourcesOf(after());
+    }
+    SchedulingCheck.Change unchanged = new SchedulingCheck.Change(set, other, other);
+    return new PodPlacement(observed, facts, preflights, unchanged, name, stopsNow, assumed);
+  }
+
+  /** Returns this placement after the scheduler has given a Kubernetes node to a Pending pod. */
+  PodPlacement withScheduled(PodPlacement pending, JsonObject node) {
+    List<Scheduled> all = new ArrayList<>(assumed.scheduled());
+    all.add(new Scheduled(pending.change(), node));
+    Assumed next = new Assumed(assumed.stopped(), all);
+    return new PodPlacement(observed, facts, preflights, change, pod, stopsNow, next);
+  }
+
+  /** Returns the Kubernetes nodes on which the pod could run, starting with its own node. */
+  List<JsonObject> possibleNodes() {
+    List<Constraint> constraints = constraints();
+    Stream<JsonObject> others =
+        facts.nodes().stream()
+            .filter(node -> constraints.stream().allMatch(one -> one.allows().test(node)));
+    return Stream.concat(nodeOf(pod).filter(_ -> canStay()).stream(), others).distinct().toList();
   }
 
   /** Returns which PVC keeps the pod on its Kubernetes node; empty if none does. */
@@ -257,8 +317,22 @@ record PodPlacement(
       all.add(
           new Constraint(
               "meets the pod anti-affinity on " + topologyKey(term),
-              !before().podAntiAffinity().contains(term),
+              stopsNow || !before().podAntiAffinity().contains(term),
               node -> membersBeside(node, term) == 0));
+    }
+    // A spec change also replaces the other pods, so only a restart is checked against their specs.
+    if (stopsNow) {
+      all.add(
+          new Constraint(
+              "meets the pod anti-affinity of the other pods",
+              /* appliesToOwnNode= */ true,
+              isAllowedByOtherPods()));
+      HostPorts ports = HostPorts.of(SuccessorCheck.podSpec(change.set()));
+      all.add(
+          new Constraint(
+              "has the host ports " + ports.describe() + " free",
+              /* appliesToOwnNode= */ true,
+              node -> specsOn(node, _ -> true).map(HostPorts::of).noneMatch(ports::conflictWith)));
     }
     // A zone or node that was added after the pod was scheduled can violate the spread, so the pods
     // are counted again. The recount is skipped if the template changes the pod's node selector or
@@ -339,18 +413,64 @@ record PodPlacement(
             .flatMap(Quantity::parse)
             .orElse(BigDecimal.ZERO);
     int priority = preemptingPriority();
-    for (JsonObject other : facts.pods().getOrDefault(name(node), List.of())) {
-      boolean leaves =
-          isInNamespace(other)
-              && (name(other).equals(pod) || observed.preflight().pod(name(other)).isPresent());
-      if (leaves || priorityOf(other) < priority) {
+    for (JsonObject other : stayingOn(node).toList()) {
+      if (priorityOf(other) < priority) {
         continue;
       }
       BigDecimal request = SchedulingConstraints.read(other.map("spec")).request(resource);
       boolean growsToo = !stopsNow && isInNamespace(other) && change.pods().contains(name(other));
       room = room.subtract(growsToo ? request.max(after().request(resource)) : request);
     }
-    return room;
+    return scheduledOn(node)
+        .map(pending -> pending.after().request(resource))
+        .reduce(room, BigDecimal::subtract);
+  }
+
+  /** Returns the Pod objects on a node, without the stopped pod and the preflight pods. */
+  private Stream<JsonObject> stayingOn(JsonObject node) {
+    return facts.pods().getOrDefault(name(node), List.of()).stream()
+        .filter(other -> !leaves(other));
+  }
+
+  private boolean leaves(JsonObject other) {
+    return isInNamespace(other)
+        && (name(other).equals(assumed.stopped())
+            || observed.preflight().pod(name(other)).isPresent());
+  }
+
+  private Stream<SchedulingCheck.Change> scheduledOn(JsonObject node) {
+    return assumed.scheduled().stream()
+        .filter(one -> name(one.node()).equals(name(node)))
+        .map(Scheduled::pod);
+  }
+
+  /**
+   * Returns the specs of the selected pods on a node, and of the Pending pods that get the node.
+   */
+  private Stream<JsonObject> specsOn(JsonObject node, Predicate<JsonObject> selection) {
+    return Stream.concat(
+        stayingOn(node).filter(selection).map(other -> other.map("spec")),
+        scheduledOn(node).map(pending -> SuccessorCheck.podSpec(pending.set())));
+  }
+
+  /**
+   * The scheduler also keeps a pod away from the pods whose own anti-affinity selects it. Terms
+   * that name Kubernetes namespaces are not supported.
+   */
+  private Predicate<JsonObject> isAllowedByOtherPods() {
+    Predicate<JsonObject> allowed = _ -> true;
+    for (JsonObject host : facts.nodes()) {
+      List<JsonObject> terms =
+          specsOn(host, this::isInNamespace)
+              .flatMap(spec -> SchedulingConstraints.read(spec).podAntiAffinity().stream())
+              .filter(term -> !term.has("namespaces") && !term.has("namespaceSelector"))
+              .filter(term -> domain(host, term).isPresent() && selects(term, change.set().id()))
+              .toList();
+      for (JsonObject term : terms) {
+        allowed = allowed.and(node -> !domain(node, term).equals(domain(host, term)));
+      }
+    }
+    return allowed;
   }
 
   /**
@@ -360,7 +480,7 @@ record PodPlacement(
    */
   private int preemptingPriority() {
     return facts
-        .pod(observed.resource().key().namespace(), pod)
+        .pod(observed.resource().key().namespace(), assumed.stopped())
         .filter(running -> !running.map("spec").has("preemptionPolicy", "Never"))
         .filter(
             _ ->
@@ -414,19 +534,26 @@ record PodPlacement(
     if (domain.isEmpty()) {
       return 0;
     }
-    return observed.pods().stream()
-        .filter(other -> !other.name().equals(pod) && selects(term, other))
-        .filter(other -> nodeOf(other.name()).flatMap(its -> domain(its, term)).equals(domain))
+    Stream<JsonObject> ofRunning =
+        observed.pods().stream()
+            .filter(other -> !other.name().equals(assumed.stopped()) && selects(term, other.rack()))
+            .flatMap(other -> nodeOf(other.name()).stream());
+    Stream<JsonObject> ofPending =
+        assumed.scheduled().stream()
+            .filter(one -> selects(term, one.pod().set().id()))
+            .map(Scheduled::node);
+    return Stream.concat(ofRunning, ofPending)
+        .filter(its -> domain(its, term).equals(domain))
         .count();
   }
 
   /**
-   * Returns whether an anti-affinity term or a spread constraint selects the pod. Only {@code
-   * matchLabels} and {@code In} expressions are supported. Other terms select no pod.
+   * Returns whether an anti-affinity term or a spread constraint selects the pods of a rack. Only
+   * {@code matchLabels} and {@code In} expressions are supported. Other terms select no pod.
    */
-  private boolean selects(JsonObject term, ObservedPod other) {
+  private boolean selects(JsonObject term, int rack) {
     Map<String, String> labels = new TreeMap<>(observed.spec().pod().metadata().labels());
-    labels.putAll(observed.names().rackLabels(other.rack()));
+    labels.putAll(observed.names().rackLabels(rack));
     JsonObject selector = term.map("labelSelector");
     return term.has("labelSelector")
         && !term.has("matchLabelKeys")
@@ -456,7 +583,7 @@ record PodPlacement(
     return term.text("topologyKey").orElse("");
   }
 
-  private static String name(JsonObject object) {
+  static String name(JsonObject object) {
     return object.text("metadata", "name").orElse("");
   }
 

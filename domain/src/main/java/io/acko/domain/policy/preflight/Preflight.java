@@ -88,14 +88,16 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
 
   /**
    * Extends the query with the objects that determine the labels of a preflight pod. Nothing is
-   * added unless a change is untested.
+   * added unless a change is untested, or a {@link RestartPreflight} is due.
    */
   public static UnwatchedResourceQuery addTo(
       UnwatchedResourceQuery query, ObservedCluster observed) {
     ClusterResource resource = observed.resource();
-    return resource.lifecycle().hasPreflight()
+    boolean testsChange =
+        resource.lifecycle().hasPreflight()
             && !resource.appliedSpec().equals(Optional.of(resource.spec()))
-            && !(untestedRacks(observed).isEmpty() && RemovedRacks.of(observed).isEmpty())
+            && !(untestedRacks(observed).isEmpty() && RemovedRacks.of(observed).isEmpty());
+    return testsChange || RestartPreflight.isDue(observed)
         ? InheritedLabels.addTo(query, resource.spec())
         : query;
   }
@@ -153,17 +155,22 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
       if (topology.forRack(rack.id()).isPresent()
           ? isUntested(observed, topology, rack)
           : replacesRacks) {
-        PreflightPods sizes =
-            cache.get(
-                new Computation.PreflightPod(
-                    resource.withoutObservedState(),
-                    rack,
-                    DefaultSecurityContext.of(observed, rack),
-                    InheritedLabels.ofPreflight(observed)));
-        byName.putIfAbsent(sizes.fullSize().ref().name(), new Preflight(observed, rack, sizes));
+        Preflight preflight = ofRack(observed, rack, cache);
+        byName.putIfAbsent(preflight.sizes().fullSize().ref().name(), preflight);
       }
     }
     return List.copyOf(byName.values());
+  }
+
+  static Preflight ofRack(ObservedCluster observed, Rack rack, ComputationCache cache) {
+    PreflightPods sizes =
+        cache.get(
+            new Computation.PreflightPod(
+                observed.resource().withoutObservedState(),
+                rack,
+                DefaultSecurityContext.of(observed, rack),
+                InheritedLabels.ofPreflight(observed)));
+    return new Preflight(observed, rack, sizes);
   }
 
   /**
@@ -388,7 +395,7 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
     return pod(sizes.fullSize()).flatMap(ObservedPod::nodeName);
   }
 
-  private Optional<Failure> rejection(Manifest size) {
+  Optional<Failure> rejection(Manifest size) {
     return Optional.ofNullable(observed.preflight().rejections().get(size.ref().name()));
   }
 
@@ -529,7 +536,7 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
             || pod().filter(pod -> pod.server() == ServerContainerState.RUNNING).isEmpty());
   }
 
-  private Optional<ObservedPod> pod() {
+  Optional<ObservedPod> pod() {
     return pod(manifest());
   }
 

@@ -25,11 +25,15 @@ public final class PreflightCleanupPolicy implements ReconcilePolicy {
   }
 
   private static List<String> needed(ReconcileContext context) {
-    return context.resource().deleting()
-            || context.spec().paused()
-            || !context.validation().errors(/* running= */ true).isEmpty()
-        ? List.of()
-        : Preflight.of(context.observed(), context.cache()).stream()
+    if (context.resource().deleting()
+        || context.spec().paused()
+        || !context.validation().errors(/* running= */ true).isEmpty()) {
+      return List.of();
+    }
+    List<Preflight> ofChange = Preflight.of(context.observed(), context.cache());
+    return ofChange.isEmpty()
+        ? RestartPreflight.podsToKeep(context)
+        : ofChange.stream()
             .flatMap(preflight -> preflight.podsToKeep(context.now()).stream())
             .toList();
   }

@@ -1,6 +1,7 @@
 package io.acko.domain.policy.preflight;
 
 import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.disruption.facts.OrderedPodCreation;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.LastResort;
@@ -9,7 +10,9 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.SchedulingConstraints;
 import io.acko.domain.manifest.SuccessorPod;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.KubernetesNodeAddresses;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.PodAdmission;
 import io.acko.domain.observation.SuccessorFacts;
@@ -18,6 +21,9 @@ import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.state.topology.AccessAddressResolver;
+import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.Disruption;
@@ -25,18 +31,29 @@ import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * Before the operator stops a running server, checks that Kubernetes would admit and schedule the
- * pod's successor. The successor is the pod that the StatefulSet creates in its place.
+ * Before the operator stops a running server, checks that the pod's successor could start. The
+ * successor is the pod that the StatefulSet creates in its place.
  *
  * <p>A quota, an admission policy or a Kubernetes node can have changed since the pod was created.
- * The pod then keeps running, but Kubernetes would not start it again. A dry run of the real pod
- * checks admission, and {@link PodPlacement} checks scheduling.
+ * The pod then keeps running, but Kubernetes would not start it again. The check follows the steps
+ * of a new pod:
+ *
+ * <ol>
+ *   <li>The StatefulSet creates the pod. With {@code OrderedReady}, the earlier pods must be Ready.
+ *   <li>The API server admits the pod, which a dry run of the real pod shows.
+ *   <li>The scheduler finds a Kubernetes node ({@link PodPlacement}), even if it schedules the
+ *       cluster's Pending pods first ({@link CompetingPods}).
+ *   <li>The kubelet finds the pod's Secrets and ConfigMaps ({@link RestartPreflight}).
+ *   <li>The operator gives the pod its access addresses ({@link AccessAddressResolver}).
+ * </ol>
  *
  * <p>The result can be wrong. An admission policy may treat the operator and the StatefulSet
  * controller differently, and an autoscaler adds a Kubernetes node only once a pod is Pending. For
@@ -99,11 +116,13 @@ public final class SuccessorCheck {
 
   private static UnwatchedResourceQuery withPlacementOf(
       List<String> pods, UnwatchedResourceQuery query, ObservedCluster observed) {
+    List<String> all =
+        Stream.concat(pods.stream(), CompetingPods.pending(observed).stream()).toList();
     return PodPlacement.addTo(
         query,
         observed,
-        pods,
-        pods.stream().map(pod -> template(statefulSet(observed, pod))).toList());
+        all,
+        all.stream().map(pod -> template(statefulSet(observed, pod))).toList());
   }
 
   /**
@@ -112,22 +131,40 @@ public final class SuccessorCheck {
    * the answer and plans again before it restarts a pod.
    */
   public static Optional<WaitReason> obstacle(
-      ObservedCluster observed, DisruptionRequest request, String description) {
+      ObservedCluster observed, DisruptionRequest request, String description, Instant now) {
     Optional<SuccessorFacts> facts = observed.kubernetes().successors();
     if (facts.isEmpty() || !applies(observed, request.type())) {
       return Optional.empty();
     }
     return request.pods().stream()
-        .flatMap(
-            pod -> obstacle(observed, facts.get(), pod, description + " is waiting: ").stream())
+        .flatMap(pod -> obstacle(observed, facts.get(), pod, now).stream())
         .findFirst()
-        .map(problem -> new WaitReason(problem, Optional.of(RECHECK)));
+        .map(problem -> waitFor(problem, description));
+  }
+
+  static WaitReason waitFor(Problem obstacle, String description) {
+    String message = description + " is waiting: " + obstacle.message();
+    return new WaitReason(
+        new Problem(obstacle.reason(), obstacle.subject(), message).withAction(obstacle.action()),
+        Optional.of(RECHECK));
+  }
+
+  /** Returns whether the answer to {@link #query} shows that a restart must wait. */
+  public static boolean holdsUpRestart(ObservedCluster observed, Instant now) {
+    return observed
+        .kubernetes()
+        .successors()
+        .filter(
+            facts ->
+                facts.admissions().keySet().stream()
+                    .anyMatch(pod -> obstacle(observed, facts, pod, now).isPresent()))
+        .isPresent();
   }
 
   /**
-   * Returns whether the answer to {@link #query} shows that the pod needs another Kubernetes node.
-   * Such a pod must restart alone. The check looks at each pod separately, so it could count the
-   * same free resources for two pods.
+   * Returns whether the answer to {@link #query} shows that the pod may need another Kubernetes
+   * node. Such a pod must restart alone. The check looks at each pod separately, so it could count
+   * the same free resources for two pods.
    */
   public static boolean mustMove(ObservedCluster observed, String pod) {
     return observed
@@ -136,7 +173,7 @@ public final class SuccessorCheck {
         .filter(
             facts ->
                 placement(observed.withUnwatched(facts.placement()), pod)
-                    .map(PodPlacement::canStay)
+                    .map(successor -> CompetingPods.of(successor).successor().canStay())
                     .is(false))
         .isPresent();
   }
@@ -145,66 +182,148 @@ public final class SuccessorCheck {
    * Only restarts are checked. A repair replaces a pod that is already broken, and other
    * disruptions create no successor.
    */
-  private static boolean applies(ObservedCluster observed, DisruptionType type) {
+  static boolean applies(ObservedCluster observed, DisruptionType type) {
     return type instanceof DisruptionType.Restart && observed.resource().lifecycle().hasPreflight();
   }
 
   private static Optional<Problem> obstacle(
-      ObservedCluster cluster, SuccessorFacts facts, String pod, String prefix) {
-    ObservedCluster observed = cluster.withUnwatched(facts.placement());
+      ObservedCluster observed, SuccessorFacts facts, String pod, Instant now) {
+    Reading<PodPlacement> placement = placement(observed.withUnwatched(facts.placement()), pod);
+    return creationObstacle(observed, pod)
+        .or(() -> admissionObstacle(observed, facts, placement, pod))
+        .or(
+            () ->
+                switch (placement) {
+                  case Reading.Unknown<PodPlacement>(String why) -> Optional.of(unknown(pod, why));
+                  case Reading.Known<PodPlacement>(PodPlacement known) ->
+                      schedulingObstacle(known).or(() -> addressObstacle(observed, known, now));
+                });
+  }
+
+  private static Optional<Problem> creationObstacle(ObservedCluster observed, String pod) {
+    return OrderedPodCreation.awaitedPod(observed, statefulSet(observed, pod), pod)
+        .map(
+            earlier ->
+                cannotStart(
+                    pod,
+                    "with OrderedReady, %s is created again only when %s is Ready"
+                        .formatted(pod, earlier.name()),
+                    PendingPods.remedy(earlier)));
+  }
+
+  private static Optional<Problem> admissionObstacle(
+      ObservedCluster observed, SuccessorFacts facts, Reading<PodPlacement> placement, String pod) {
     PodAdmission admission =
         facts.admissions().getOrDefault(pod, new PodAdmission.Unknown("it was not checked yet"));
-    Reading<PodPlacement> placement = placement(observed, pod);
     return switch (admission) {
-      case PodAdmission.Unknown(String why) -> Optional.of(unknown(prefix, pod, why));
-      case PodAdmission.Refused(Failure failure) when !isOnlyCountedTwice(placement, failure) ->
-          Optional.of(refused(prefix, pod, failure));
-      case PodAdmission.Refused _, PodAdmission.Admitted _ ->
-          switch (placement) {
-            case Reading.Unknown<PodPlacement>(String why) ->
-                Optional.of(unknown(prefix, pod, why));
-            case Reading.Known<PodPlacement>(PodPlacement known) ->
-                known.obstacle().map(why -> unschedulable(prefix, pod, why));
-          };
+      case PodAdmission.Admitted _ -> Optional.empty();
+      case PodAdmission.Unknown(String why) -> Optional.of(unknown(pod, why));
+      case PodAdmission.Refused(Failure failure) ->
+          isOnlyCountedTwice(observed, placement, failure)
+              ? Optional.empty()
+              : Optional.of(
+                  cannotStart(
+                      pod,
+                      "the API server would refuse to create %s again: %s"
+                          .formatted(pod, failure.message()),
+                      failure.reason().advice()));
     };
   }
 
   /**
    * Returns whether a quota's rejection of the dry run can be ignored. In the dry run, a quota
    * counts both the running pod and its successor, although they never exist together. The
-   * rejection is ignored unless {@link QuotaCheck} refuses the successor even without the running
-   * pod.
+   * rejection is ignored, with two exceptions: {@link QuotaCheck} refuses the successor even
+   * without the running pod, or a missing pod could take the quota that the running pod frees.
    */
-  private static boolean isOnlyCountedTwice(Reading<PodPlacement> placement, Failure failure) {
+  private static boolean isOnlyCountedTwice(
+      ObservedCluster observed, Reading<PodPlacement> placement, Failure failure) {
     return failure.reason() == FailureReason.QUOTA_EXCEEDED
-        && !placement.map(one -> QuotaCheck.admitsSuccessor(one, failure.message())).is(false);
+        && !placement.map(one -> QuotaCheck.admitsSuccessor(one, failure.message())).is(false)
+        && RackTopology.of(observed).pods().stream()
+            .noneMatch(other -> CompetingPods.isAboutToBeCreated(observed, other));
   }
 
-  private static Problem refused(String prefix, String pod, Failure failure) {
-    return new Problem(
-            Reason.SUCCESSOR_CANNOT_START,
+  private static Optional<Problem> schedulingObstacle(PodPlacement successor) {
+    String pod = successor.pod();
+    Optional<String> unschedulable = successor.obstacle();
+    if (unschedulable.isPresent()) {
+      return Optional.of(
+          cannotStart(
+              pod,
+              pod + " could not be scheduled again: " + unschedulable.get(),
+              "provide such a Kubernetes node"));
+    }
+
+    CompetingPods competing = CompetingPods.of(successor);
+    if (!competing.leaveNoNode()) {
+      return Optional.empty();
+    }
+    String names = String.join(", ", competing.pods());
+    int count = competing.pods().size();
+    return Optional.of(
+        cannotStart(
             pod,
-            prefix
-                + "the API server would refuse to create "
-                + pod
-                + " again: "
-                + failure.message())
-        .withAction(failure.reason().advice() + LastResort.SKIP_PREFLIGHT.text());
+            "%s might not be scheduled again, because a Pending pod (%s) could take its Kubernetes node"
+                .formatted(pod, names),
+            "add %d Kubernetes %s for %s".formatted(count, count == 1 ? "node" : "nodes", names)));
   }
 
-  private static Problem unschedulable(String prefix, String pod, String why) {
-    return new Problem(
-            Reason.SUCCESSOR_CANNOT_START,
-            pod,
-            prefix + pod + " could not be scheduled again: " + why)
-        .withAction("provide such a Kubernetes node" + LastResort.SKIP_PREFLIGHT.text());
+  /**
+   * The scheduler knows nothing about access addresses, and does not prefer the node that the pod
+   * has left. The addresses must therefore be known for every Kubernetes node that suits the pod.
+   */
+  private static Optional<Problem> addressObstacle(
+      ObservedCluster observed, PodPlacement successor, Instant now) {
+    String name = successor.pod();
+    ObservedPod pod = observed.pod(name).orElseThrow();
+    AccessAddressResolver resolver = new AccessAddressResolver(observed);
+    for (JsonObject node : successor.possibleNodes()) {
+      Reading<KubernetesNodeAddresses> host = addressesOf(observed, PodPlacement.name(node));
+      if (resolver.of(pod, host) instanceof Reading.Unknown<String>(String why)) {
+        return Optional.of(
+            hasNewService(observed, name, now)
+                ? unknown(name, "it has no access address, because " + why)
+                : cannotStart(
+                    name,
+                    name + " would not start again without its access address: " + why,
+                    "provide that address, or set an access type in spec.aerospikeNetworkPolicy that does not need it"));
+      }
+    }
+    return Optional.empty();
   }
 
-  private static Problem unknown(String prefix, String pod, String why) {
+  private static Reading<KubernetesNodeAddresses> addressesOf(
+      ObservedCluster observed, String node) {
+    return observed
+        .unwatched()
+        .nodeAddresses()
+        .flatMap(
+            all ->
+                Reading.of(
+                    all.stream().filter(one -> one.host().equals(node)).findFirst(),
+                    "Kubernetes node " + node + " was not read yet"));
+  }
+
+  /** A load balancer needs some time to get its address, so a short wait raises no alarm. */
+  private static boolean hasNewService(ObservedCluster observed, String pod, Instant now) {
+    return observed
+        .object(ObjectNames.podService(pod))
+        .flatMap(ObservedObject::creationTime)
+        .filter(created -> now.isBefore(created.plus(PendingPods.NORMAL_WAIT)))
+        .isPresent();
+  }
+
+  static Problem cannotStart(String pod, String message, String action) {
+    return new Problem(Reason.SUCCESSOR_CANNOT_START, pod, message)
+        .withAction(action + LastResort.SKIP_PREFLIGHT.text());
+  }
+
+  private static Problem unknown(String pod, String why) {
     return new Problem(
         Reason.SUCCESSOR_UNKNOWN,
         pod,
-        prefix + "it is unknown whether " + pod + " could start again: " + why);
+        "it is unknown whether " + pod + " could start again: " + why);
   }
 
   /**
@@ -243,7 +362,11 @@ public final class SuccessorCheck {
   }
 
   static SchedulingConstraints template(RackStatefulSet set) {
-    return SchedulingConstraints.read(set.object().body().map("spec").map("template").map("spec"));
+    return SchedulingConstraints.read(podSpec(set));
+  }
+
+  static JsonObject podSpec(RackStatefulSet set) {
+    return set.object().body().map("spec").map("template").map("spec");
   }
 
   private static RackStatefulSet statefulSet(ObservedCluster observed, String pod) {

@@ -13,6 +13,7 @@ import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.policy.preflight.RestartPreflight;
 import io.acko.domain.policy.preflight.SuccessorCheck;
 import io.acko.domain.state.storage.LocalPvcs;
 import io.acko.domain.status.DisruptionType;
@@ -52,8 +53,7 @@ import java.util.Set;
  * after a node has stopped. The record is kept in the status so that a new leader knows which pods
  * the previous one may have deleted.
  *
- * <p>In both phases, {@link SuccessorCheck} also checks that Kubernetes could start a restarted pod
- * again.
+ * <p>In both phases, {@link SuccessorCheck} also checks that a restarted pod could start again.
  *
  * <p>A recorded disruption that is no longer requested, or no longer safe, is cancelled and then
  * fenced (ADR 0047), so that a delayed write cannot carry it out.
@@ -80,10 +80,14 @@ public final class DisruptionPlanner {
       List<WriteStep> steps) {
     DisruptionCheckResult result =
         DisruptionCheckResult.of(context.safety(), request, context.delays());
-    Optional<WaitReason> noSuccessor =
-        SuccessorCheck.obstacle(context.observed(), request, description);
-    if (noSuccessor.isPresent() && !(result instanceof DisruptionCheckResult.Denied)) {
-      return new PolicyResult.Wait(noSuccessor.get());
+    if (!(result instanceof DisruptionCheckResult.Denied)) {
+      Optional<PolicyResult> noSuccessor =
+          SuccessorCheck.obstacle(context.observed(), request, description, context.now())
+              .<PolicyResult>map(PolicyResult.Wait::new)
+              .or(() -> RestartPreflight.untilPassed(context, request, description));
+      if (noSuccessor.isPresent()) {
+        return noSuccessor.get();
+      }
     }
     return switch (result) {
       case DisruptionCheckResult.Granted _ -> start(context, request, steps);

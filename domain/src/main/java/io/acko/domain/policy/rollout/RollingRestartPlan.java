@@ -1,5 +1,6 @@
 package io.acko.domain.policy.rollout;
 
+import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.NamespacePresence;
@@ -13,6 +14,7 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.policy.preflight.SuccessorCheck;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.storage.LostLocalPvcs;
+import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.PersistedOperatorState;
@@ -60,12 +62,28 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
         }
         if (OrderedPodCreation.holdsUpLaterPod(observed, set, name)
             || !hasOtherPod
-            || !safety.facts(name).isEmptySurplus()) {
+            || !safety.facts(name).isEmptySurplus()
+            || waitsWithOutdatedPodSpec(safety, set, pod)) {
           due.add(pod);
         }
       }
     }
     return new RollingRestartPlan(safety, observed, due);
+  }
+
+  /**
+   * Returns whether an empty surplus pod is Pending with an earlier pod spec, and stays because the
+   * serving pod after it cannot be removed. Such a pod blocks the restart of each pod whose
+   * Kubernetes node it could take. The new pod spec may let it run elsewhere, for example because
+   * of lower requests.
+   */
+  private static boolean waitsWithOutdatedPodSpec(
+      SafetyContext safety, RackStatefulSet set, ObservedPod pod) {
+    return pod.awaitsNode()
+        && !DesiredRevision.of(set.object()).hasPodSpecOf(pod)
+        && safety.isServing(set.lastPod())
+        // In an unstable cluster, the removal may only be waiting for migrations.
+        && DisruptionGuard.stableKey(safety).isPresent();
   }
 
   /** Returns why a pod needs a restart regardless of its revision, if it does. */

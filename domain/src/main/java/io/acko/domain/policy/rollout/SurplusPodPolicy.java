@@ -5,6 +5,7 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.policy.preflight.SuccessorCheck;
 import io.acko.domain.state.topology.RackStatefulSet;
 
 /**
@@ -14,6 +15,9 @@ import io.acko.domain.state.topology.RackStatefulSet;
  * <p>A surplus pod blocks changes if it does not serve, for example because it is Pending or
  * crashes. Every other restart or removal would wait for it (ADR 0020). A surplus pod also blocks
  * changes if the cluster has its maximum number of members, so that a desired pod cannot join.
+ *
+ * <p>The scale-down also goes first if a restart waits because the pod could not start again. The
+ * removal frees a Kubernetes node, quota and an address, one of which may be what that pod needs.
  */
 public final class SurplusPodPolicy implements ReconcilePolicy {
 
@@ -28,13 +32,21 @@ public final class SurplusPodPolicy implements ReconcilePolicy {
         .filter(set -> set.surplus() > 0)
         .filter(
             set ->
-                goesFirst(context.observed(), set) || context.safety().displacedPod().isPresent())
+                goesFirst(context.observed(), set)
+                    || context.safety().displacedPod().isPresent()
+                    || mayUnblockRestart(context))
         // If the removal is not safe, do not wait. A wait would block the later policies that may
         // make the removal safe.
         .filter(set -> context.isSafe(LastPodRemoval.request(set)))
         .findFirst()
         .map(set -> LastPodRemoval.remove(context, set))
         .orElseGet(PolicyResult.InSync::new);
+  }
+
+  /** While pods move between racks, no pod is removed before the new pods have been added. */
+  private static boolean mayUnblockRestart(ReconcileContext context) {
+    return context.topology().pods().size() > context.spec().size()
+        && SuccessorCheck.holdsUpRestart(context.observed(), context.now());
   }
 
   /**

@@ -12,11 +12,13 @@ import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.StartFailures;
+import io.acko.domain.state.storage.RevertedStorage;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.status.Category;
@@ -121,7 +123,8 @@ final class ChangeProblems {
             causes + "; no other pod is restarted until this is fixed");
     ObservedPod first = failed.getFirst();
     if (first.awaitsNode()) {
-      return Optional.of(failure.withAction(PendingPods.remedy(first) + ", or revert the change"));
+      String revert = isRevertRefused(input) ? "" : ", or revert the change";
+      return Optional.of(failure.withAction(PendingPods.remedy(first) + revert));
     }
     Reason cause = first.containers().problem().orElseThrow().cause();
     boolean notCausedBySpec =
@@ -133,6 +136,18 @@ final class ChangeProblems {
                 PodProblems.withNames(
                     cause.action(), first.name(), input.observed().resource().key()))
             : PendingCures.ofPod(failure, input.observed(), input.observed().spec()));
+  }
+
+  /** The operator refuses a revert once a pod has started with the larger or added data files. */
+  private static boolean isRevertRefused(StatusInput input) {
+    ClusterResource resource = input.observed().resource();
+    return resource.status().appliedSpec().stream()
+        .map(applied -> input.observed().withResource(resource.withSpec(applied)))
+        .flatMap(
+            reverted ->
+                RevertedStorage.find(reverted, RecordHolders.mayHoldOnlyCopy(input.safety())))
+        .findAny()
+        .isPresent();
   }
 
   /**

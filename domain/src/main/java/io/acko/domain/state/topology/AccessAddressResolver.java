@@ -40,9 +40,20 @@ public record AccessAddressResolver(ObservedCluster observed) {
    * space-separated {@code NAME=value} pairs. The result is unknown if any value is unknown.
    */
   public Reading<String> of(ObservedPod pod) {
+    return of(pod, observed.host(pod.name()));
+  }
+
+  /**
+   * Like {@link #of(ObservedPod)}, for a pod of this name that runs on the given Kubernetes node.
+   */
+  public Reading<String> of(ObservedPod pod, Reading<KubernetesNodeAddresses> host) {
     return pairs(
         sources(pod.rack()),
-        one -> Optional.of(address(pod.name(), one)),
+        one ->
+            Optional.of(
+                one.isReadFromNode()
+                    ? host.flatMap(node -> address(node, one))
+                    : balancerAddress(pod.name())),
         Optional.of(nodePort(pod.name())));
   }
 
@@ -72,7 +83,7 @@ public record AccessAddressResolver(ObservedCluster observed) {
         pod,
         pairs(
             sources,
-            one -> one.isReadFromNode() ? Optional.empty() : Optional.of(address(pod, one)),
+            one -> one.isReadFromNode() ? Optional.empty() : Optional.of(balancerAddress(pod)),
             Optional.of(nodePort(pod))));
   }
 
@@ -160,12 +171,6 @@ public record AccessAddressResolver(ObservedCluster observed) {
         .orElse(List.of());
   }
 
-  private Reading<String> address(String pod, AccessAddressSource one) {
-    return one.isReadFromNode()
-        ? observed.host(pod).flatMap(node -> address(node, one))
-        : balancer(pod).flatMap(this::known);
-  }
-
   private Reading<String> address(KubernetesNodeAddresses node, AccessAddressSource one) {
     Reading<String> address =
         one.origin() == AccessAddressSource.Origin.HOST_EXTERNAL
@@ -180,7 +185,7 @@ public record AccessAddressResolver(ObservedCluster observed) {
         : new Reading.Unknown<>("'" + address + "' is not a valid address");
   }
 
-  private Reading<String> balancer(String pod) {
+  private Reading<String> balancerAddress(String pod) {
     return service(pod)
         .flatMap(
             body ->
@@ -189,7 +194,8 @@ public record AccessAddressResolver(ObservedCluster observed) {
                     .flatMap(Optional::stream)
                     .findFirst()
                     .<Reading<String>>map(Reading.Known::new)
-                    .orElseGet(() -> unknown(pod, "has no load balancer address yet")));
+                    .orElseGet(() -> unknown(pod, "has no load balancer address yet")))
+        .flatMap(this::known);
   }
 
   /** Returns the node port of the pod's Service. */

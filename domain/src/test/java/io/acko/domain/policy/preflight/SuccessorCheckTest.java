@@ -104,6 +104,8 @@ class SuccessorCheckTest {
     ObservedObject pvc = PvcFixtures.of(set, POD).getFirst();
     JsonObject bound = pvc.body().overlaidBy(Doc.of("{spec: {volumeName: %s}}".formatted(VOLUME)));
     cluster.withObject(PvcFixtures.withBody(pvc, bound)).pod(POD).on("a");
+    cluster.pod(OTHER_POD).on("c");
+    cluster.pod("demo-0-2").on("d");
   }
 
   @ParameterizedTest(name = "{0}, {1}")
@@ -240,7 +242,28 @@ class SuccessorCheckTest {
         .containsEntry("name", POD)
         .containsEntry("namespace", "data");
     assertThat(query.placement().volumes()).containsExactly(VOLUME);
-    assertThat(query.placement().scheduling().orElseThrow().currentNodes()).containsExactly("a");
+    assertThat(query.placement().scheduling().orElseThrow().currentNodes())
+        .containsExactly("a", "c", "d");
+  }
+
+  @Test
+  void aMissingPodCouldTakeTheQuotaThatTheRunningPodFrees() {
+    cluster.replicas("demo-0", 4);
+
+    assertThat(
+            obstacle(answered(DryRun.QUOTA_FULL, Hosts.BOTH_FIT), RESTART).orElseThrow().message())
+        .contains("exceeded quota");
+  }
+
+  @Test
+  void theQueryAlsoHasTheVolumesOfPendingPods() {
+    cluster.pod(POD).on("");
+    DisruptionRequest other =
+        DisruptionRequest.restart(List.of(OTHER_POD), RestartReason.CONFIG_CHANGED);
+
+    SuccessorQuery query = query(cluster.observed(), recorded(other, "5EED")).orElseThrow();
+
+    assertThat(query.placement().volumes()).containsExactly(VOLUME);
   }
 
   @Test
@@ -350,9 +373,8 @@ class SuccessorCheckTest {
     return cluster.operatorState().withJournal(_ -> new Journal(List.of(entry)));
   }
 
-  private static Optional<WaitReason> obstacle(
-      ObservedCluster observed, DisruptionRequest request) {
-    return SuccessorCheck.obstacle(observed, request, "The restart");
+  private Optional<WaitReason> obstacle(ObservedCluster observed, DisruptionRequest request) {
+    return SuccessorCheck.obstacle(observed, request, "The restart", cluster.now());
   }
 
   private Optional<SuccessorQuery> query(

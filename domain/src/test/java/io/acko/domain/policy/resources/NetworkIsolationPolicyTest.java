@@ -62,6 +62,41 @@ class NetworkIsolationPolicyTest {
     assertThat(ports(openRule)).as("clients and the operator").containsExactly("3000");
   }
 
+  /** A restarted pod joins only if it reaches the other pods on their old fabric port. */
+  @ParameterizedTest
+  @ValueSource(strings = {KUBERNETES, CILIUM})
+  void keepsTheFabricPortOfPodsWithAnEarlierConfiguration(String policy) {
+    ClusterSpec usual = spec(policy);
+    ClusterSpec moved =
+        ClusterSpec.read(
+            usual
+                .document()
+                .overlaidBy(Doc.of("{aerospikeConfig: {network: {fabric: {port: 4001}}}}")));
+    ObservedCluster running = made(TestCluster.stable(moved).observed());
+
+    ObservedCluster edited = running.withResource(Clusters.resource(usual));
+    assertThat(JsonPrinter.print(body(edited))).contains("3001", "4001");
+
+    ObservedCluster restarted =
+        ObservedCluster.of(
+            edited.resource(),
+            made(edited).objects(),
+            TestCluster.stable(usual).observed().pods(),
+            Map.of());
+    assertThat(JsonPrinter.print(body(restarted))).doesNotContain("4001");
+  }
+
+  @Test
+  void aNewPolicyAlsoHasTheFabricPortOfTheAppliedSpec() {
+    TestCluster cluster =
+        TestCluster.stable(spec("{aerospikeConfig: {network: {fabric: {port: 4001}}}}"));
+    cluster.status(cluster.status().withAppliedSpec(cluster.spec().document()));
+
+    JsonObject policy = body(cluster.withUnappliedSpec(spec(KUBERNETES)).observed());
+
+    assertThat(JsonPrinter.print(policy)).contains("3001", "4001");
+  }
+
   @Test
   void admitsOnlyTheOperatorAndTheClusterToTheAdminPort() {
     JsonObject spec = body(view(KUBERNETES).withOperatorNamespace("operators")).map("spec");

@@ -8,24 +8,35 @@ import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.SafetyResult;
 import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.PodAdmission;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.SuccessorFacts;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SurplusPodPolicyTest {
@@ -244,6 +255,49 @@ class SurplusPodPolicyTest {
         .server(ServerContainerState.ABSENT)
         .unreachable();
     return cluster;
+  }
+
+  @ParameterizedTest(name = "successor refused: {0}")
+  @ValueSource(booleans = {true, false})
+  void scaleDownGoesBeforeARestartThatWaitsForItsSuccessor(boolean refused) {
+    TestCluster cluster = TestCluster.stable(4);
+    cluster.reconcile();
+    cluster.withSpec(TestCluster.changed(TestCluster.spec(3))).replicas("demo-0", 4);
+    cluster.podNames().forEach(pod -> cluster.pod(pod).on(pod));
+    cluster.withKubernetesNodes(Set.copyOf(cluster.podNames()), Map.of());
+    cluster.reconcile();
+    PodAdmission admission =
+        refused
+            ? new PodAdmission.Refused(new Failure.Rejected(FailureReason.WEBHOOK_DENIED, "no"))
+            : new PodAdmission.Admitted();
+    ObservedCluster observed = cluster.observed();
+    SuccessorFacts facts =
+        new SuccessorFacts(new TreeMap<>(Map.of("demo-0-2", admission)), observed.unwatched());
+
+    PolicyResult result =
+        new SurplusPodPolicy()
+            .evaluate(new ReconcileContext(observed.withSuccessors(facts), cluster.now()));
+
+    assertThat(result instanceof PolicyResult.Wait).isEqualTo(refused);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{podSpec: {multiPodPerHost: true, nodeSelector: {pool: large}}} | true",
+        "{} | false"
+      })
+  void aPendingSurplusPodBehindAServingOneGetsANewPodSpec(String edit, boolean isReplaced) {
+    TestCluster cluster = TestCluster.stable(4).without("demo-0-2");
+    cluster.operatorState(PersistedOperatorState.EMPTY).replicas("demo-0", 4);
+    cluster.addPod("demo-0-2", 0, "0").server(ServerContainerState.ABSENT).unreachable();
+    JsonObject smaller = TestCluster.changed(TestCluster.spec(2)).document();
+    cluster.withSpec(ClusterSpec.read(smaller.overlaidBy(Doc.of(edit)))).replicas("demo-0", 4);
+    cluster.joined("ABC").withHistoryUpdated();
+
+    assertThat(RollingRestartPlan.of(cluster.safety()).nextRepair().isPresent())
+        .isEqualTo(isReplaced);
   }
 
   @Test

@@ -7,15 +7,22 @@ import io.acko.domain.Doc;
 import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.status.Disruption;
+import io.acko.domain.status.Reason;
+import io.acko.domain.status.RestartReason;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DataLossGuardPolicyTest {
   private static final String MEMORY = "{type: memory, data-size: 1073741824}";
@@ -130,6 +137,33 @@ class DataLossGuardPolicyTest {
 
     assertThat(cluster.status().phaseReason().contains("would truncate")).isEqualTo(held);
     assertThat(isHeld(cluster.allowDataLoss("test"))).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theStatusAdvisesOnlyARevertThatItWouldAccept(boolean hasLargerFile) {
+    TestCluster cluster = running(FILE).withSpec(spec("test", LARGER));
+    if (hasLargerFile) {
+      cluster.addPod("demo-0-2", 0, TestCluster.KEY).unreachable();
+    }
+    Disruption restart =
+        new Disruption(
+            DisruptionRequest.restart(List.of("demo-0-1"), RestartReason.CONFIG_CHANGED).type(),
+            cluster.safety().uids(List.of("demo-0-1")),
+            /* wasReady= */ true,
+            TestCluster.KEY,
+            cluster.now());
+    cluster.operatorState(cluster.operatorState().withJournal(one -> one.withRecorded(restart)));
+    cluster
+        .addPod("demo-0-1", 0, "0")
+        .failing(PodProblem.ofPod("Unschedulable", "0/3 nodes are available"))
+        .server(ServerContainerState.ABSENT)
+        .unreachable();
+
+    cluster.reconcile();
+
+    String action = cluster.status().problem(Reason.RESTART_FAILED).orElseThrow().action();
+    assertThat(action.contains("revert")).isEqualTo(!hasLargerFile);
   }
 
   private static TestCluster running(String engine) {

@@ -17,6 +17,8 @@ import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.adapters.simulation.operator.InjectedBug;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.PodAdmission;
 import io.acko.domain.observation.SuccessorFacts;
 import io.acko.domain.status.Problem;
@@ -24,6 +26,7 @@ import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -139,6 +142,42 @@ class SuccessorTest {
     assertThat(cluster.podUids()).filteredOn(before::contains).hasSize(2);
   }
 
+  /** The restart comes before the scale-down, but has no Kubernetes node until that is done. */
+  @Test
+  @Tag("full")
+  void aScaleDownFreesTheKubernetesNodeForWhichARestartWaits() {
+    cluster.edit(spec -> spec.override(onePerNode(spec.size(3)))).awaitReady();
+    List<String> hosts = cluster.env().user().pods().stream().map(pod -> pod.pod().node()).toList();
+    kubernetes.nodes().forEach(node -> kubernetes.cordon(node, !hosts.contains(node)));
+    kubernetes.cordon(hosts.get(1), true);
+    String uid = cluster.podUids().get(1);
+
+    cluster.edit(spec -> spec.override(onePerNode(spec.size(2).protoFdMax(20_000)))).awaitReady();
+
+    assertThat(cluster.podUids()).hasSize(2).doesNotContain(uid);
+  }
+
+  @Test
+  @Tag("full")
+  void aRestartWithoutAChangeTestsTheMountedSecretFirst() {
+    JsonObject secret =
+        JsonObject.of("name", "keys")
+            .with("source", JsonObject.of("secret", JsonObject.of("secretName", "keys")))
+            .with("aerospike", JsonObject.of("path", "/keys"));
+    JsonObject storage = JsonObject.of("volumes", JsonArray.of(secret));
+    WhiteBoxCluster mounting = new WhiteBoxCluster(3);
+    JsonObject document = mounting.spec().size(2).pvcs(false).build().with("storage", storage);
+    mounting.spec().override(document);
+    mounting.start();
+    List<String> before = mounting.podUids();
+    JsonObject restart = JsonObject.ofTexts(Map.of("kind", "PodRestart", "id", "all"));
+
+    mounting.edit(spec -> spec.override(document.with("operations", JsonArray.of(restart))));
+
+    mounting.await(() -> Collections.disjoint(mounting.podUids(), before)).awaitReady();
+    assertThat(mounting.timeline()).anyMatch(line -> line.contains("demo-preflight-"));
+  }
+
   @Test
   void theUserCanOverrideTheCheck() {
     kubernetes.nodes().forEach(node -> kubernetes.cordon(node, true));
@@ -165,6 +204,11 @@ class SuccessorTest {
 
     assertThat(Simulation.run(scenario.with(new EveryPodAdmitted())).violations())
         .anyMatch(violation -> violation.oracle().equals("SuccessorOracle"));
+  }
+
+  private static JsonObject onePerNode(SpecBuilder spec) {
+    JsonObject podSpec = JsonObject.build().put("multiPodPerHost", false).build();
+    return spec.override(JsonObject.EMPTY).build().overlaidBy(JsonObject.of("podSpec", podSpec));
   }
 
   private void requestRestart() {
