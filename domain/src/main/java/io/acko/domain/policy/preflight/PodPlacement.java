@@ -212,6 +212,9 @@ record PodPlacement(
     List<Constraint> constraints = constraints();
     Stream<JsonObject> others =
         facts.nodes().stream()
+            // Only these nodes can meet all constraints, and a cluster may have thousands of
+            // others.
+            .filter(node -> !stopsNow || facts.pods().containsKey(name(node)))
             .filter(node -> constraints.stream().allMatch(one -> one.allows().test(node)));
     return Stream.concat(nodeOf(pod).filter(_ -> canStay()).stream(), others).distinct().toList();
   }
