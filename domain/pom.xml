@@ -100,6 +100,7 @@
               <targetClasses>
                 <class>io.acko.domain.breaker.*</class>
                 <class>io.acko.domain.disruption.facts.DataLossOverride*</class>
+                <class>io.acko.domain.disruption.facts.DeferredFactors*</class>
                 <class>io.acko.domain.disruption.facts.MinClusterSize*</class>
                 <class>io.acko.domain.disruption.facts.RecordHolders*</class>
                 <class>io.acko.domain.disruption.facts.RequiredMembers*</class>
@@ -112,6 +113,7 @@
               <targetTests>
                 <test>io.acko.domain.breaker.*</test>
                 <test>io.acko.domain.disruption.DataLossOverrideTest</test>
+                <test>io.acko.domain.disruption.DeferredFactorsTest</test>
                 <test>io.acko.domain.disruption.MinClusterSizeTest</test>
                 <test>io.acko.domain.disruption.MissingDataFilesTest</test>
                 <test>io.acko.domain.disruption.RecordHoldersTest</test>

@@ -103,6 +103,7 @@ public final class TestCluster {
     private String templateHash = "t1";
     private final TreeMap<String, String> settings = new TreeMap<>();
     private boolean timesOut;
+    private boolean respondsWhileUnready;
     private Optional<FakeInfoResponses> responses;
 
     private Pod(String name, Making made, Optional<FakeInfoResponses> answers) {
@@ -116,6 +117,7 @@ public final class TestCluster {
       Pod copy = new Pod(name, made, responses.map(FakeInfoResponses::copy));
       copy.uid = uid;
       copy.server = server;
+      copy.respondsWhileUnready = respondsWhileUnready;
       copy.terminating = terminating;
       copy.forceDeleted = forceDeleted;
       copy.problem = problem;
@@ -146,6 +148,13 @@ public final class TestCluster {
     /** The server responds, but its readiness probe has not succeeded yet. */
     public Pod joining() {
       return server(ServerContainerState.JOINING);
+    }
+
+    /** The server responds, but forms no cluster because of its min-cluster-size. */
+    public Pod waitingForOtherServers() {
+      respondsWhileUnready = true;
+      responses().set("partition-generation", "-1");
+      return server(ServerContainerState.RUNNING);
     }
 
     public Pod down(String why) {
@@ -862,7 +871,7 @@ public final class TestCluster {
     for (ObservedPod pod : seen) {
       if (pods.get(pod.name()).timesOut) {
         nodes.put(pod.name(), new Reading.Unknown<>("no response within 2000 ms"));
-      } else if (pod.isServerReady()) {
+      } else if (pod.isServerReady() || pods.get(pod.name()).respondsWhileUnready) {
         nodes.put(
             pod.name(),
             pods.get(pod.name())

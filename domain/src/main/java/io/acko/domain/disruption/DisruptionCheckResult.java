@@ -4,10 +4,10 @@ import io.acko.domain.disruption.checks.BrokenPodRefills;
 import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.FailedSafetyCheck;
 import io.acko.domain.disruption.checks.PlannedRefills;
+import io.acko.domain.disruption.checks.RecordCountCheck;
 import io.acko.domain.disruption.checks.SafetyResult;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.Effect;
-import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.tracking.RefillTracker;
 import io.acko.domain.disruption.tracking.SizeFlapping;
@@ -135,7 +135,7 @@ public sealed interface DisruptionCheckResult {
     DisruptionType type =
         switch (request.type()) {
           case DisruptionType.ScaleDown(String set, int replicas, var _) ->
-              new DisruptionType.ScaleDown(set, replicas, NamespaceFacts.recordCounts(context));
+              new DisruptionType.ScaleDown(set, replicas, RecordCountCheck.toKeep(context));
           case DisruptionType.Restart(var reason, var _) ->
               new DisruptionType.Restart(reason, PlannedRefills.plan(context));
           case DisruptionType.Repair(var reason, var _) ->

@@ -51,8 +51,8 @@ public sealed interface DisruptionType {
    * Removes the last pod of a StatefulSet.
    *
    * @param replicas the replica count before the scale-down
-   * @param recordCounts the record count of each namespace before the scale-down; empty until the
-   *     disruption is recorded
+   * @param recordCounts the record count of each namespace before the scale-down, without the
+   *     records whose loss the user accepts; empty until the disruption is recorded
    */
   record ScaleDown(String statefulSet, int replicas, SortedMap<String, Long> recordCounts)
       implements DisruptionType {

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
+import io.acko.domain.capacity.Limit;
+import io.acko.domain.capacity.Usage;
+import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import java.time.Duration;
@@ -68,6 +71,42 @@ class DataLossOverrideTest {
     assertThat(consent("test:stop-writes@1a").hint(List.of("test"), Loss.EVICTED_RECORDS))
         .startsWith("to accept the data loss, run: kubectl annotate")
         .endsWith("=test:evictions,test:stop-writes@1a");
+  }
+
+  @Test
+  void consentsForSinglePodsDoNotAddUpToTheLossOfBoth() {
+    DataLossOverride first = consent("other:demo-0-1,test,test:demo-0-1,test:evictions@1a");
+
+    assertThat(first.hint(List.of("test"), Loss.onlyOn(List.of("demo-0-2"))))
+        .endsWith("=other:demo-0-1,test,test:demo-0-2,test:evictions@1a");
+    assertThat(first.hint(List.of("test"), Loss.UPDATES)).contains("test:demo-0-1");
+  }
+
+  @Test
+  void eachLimitNeedsTheConsentForItsOwnOutcome() {
+    DataLossOverride writes = following(consent("").hint(List.of("test"), Loss.STOPPED_WRITES));
+
+    assertThat(writes.covers(usage(Limit.USED))).isTrue();
+    assertThat(writes.covers(usage(Limit.EVICT_USED))).isFalse();
+    assertThat(writes.covers(usage(Limit.POD_MEMORY))).as("the server is killed").isFalse();
+    assertThat(writes.offer(List.of(usage(Limit.EVICT_USED), usage(Limit.USED))))
+        .contains("=test:evictions,test:stop-writes@1a", "records are evicted");
+    assertThat(consent("").offer(List.of(usage(Limit.USED), usage(Limit.POD_MEMORY)))).isEmpty();
+  }
+
+  private static Usage usage(Limit limit) {
+    return new Usage(
+        "demo-0-0", "test", "", limit, /* expected= */ 2, /* allowed= */ 1, /* whole= */ 4);
+  }
+
+  @Test
+  void consentToAScaleDownDoesNotCoverPodsThatWereRemovedByHand() {
+    TestCluster cluster = PersistentClusters.stable(3, 1).withSpec(PersistentClusters.spec(2, 1));
+
+    cluster.allowDataLoss("test").replicas("demo-0", 1).without("demo-0-1").without("demo-0-2");
+
+    assertThat(DisruptionGuard.checkStable(cluster.joined("A1").safety()).toString())
+        .contains("was scaled down, and must have");
   }
 
   @Test

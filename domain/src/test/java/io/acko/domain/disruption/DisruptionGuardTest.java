@@ -394,7 +394,7 @@ class DisruptionGuardTest {
   void protectsServerThatMayHaveFirstWrites(ServerContainerState state) {
     TestCluster cluster = neverWhole(state);
     assertThat(against(cluster, repair("demo-0-2"))).contains(SafetyCheck.LOSS_HISTORY_KNOWN);
-    cluster.allowDataLoss("test");
+    cluster.accept(DataLossOverride.Loss.onlyOn(List.of("demo-0-2")), "test");
     assertThat(examine(cluster, repair("demo-0-2"))).isInstanceOf(SafetyResult.Safe.class);
   }
 

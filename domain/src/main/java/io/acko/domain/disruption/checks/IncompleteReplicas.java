@@ -174,6 +174,13 @@ public final class IncompleteReplicas {
     return evidence;
   }
 
+  /** Returns how many records lack a replica if the user accepts their loss, and otherwise 0. */
+  static long acceptedRecords(SafetyContext context, String name) {
+    return context.dataLossOverride().covers(name, Loss.UNREPLICATED_WRITES)
+        ? Math.max(0, missingRecords(context, name))
+        : 0;
+  }
+
   private static Optional<String> missingWrites(SafetyContext context, String name) {
     List<String> listed =
         wereOutOfBlocks(context.operatorState().disruption(), context, name)

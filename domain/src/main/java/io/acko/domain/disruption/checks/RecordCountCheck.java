@@ -1,9 +1,12 @@
 package io.acko.domain.disruption.checks;
 
+import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.NamespaceFacts;
+import io.acko.domain.disruption.facts.NamespacePresence;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.status.PossibleDataLoss;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Stream;
+import java.util.TreeMap;
 
 /**
  * Detects data loss by comparing the record counts before and after a scale-down. On Community
@@ -44,10 +47,24 @@ public final class RecordCountCheck {
   private RecordCountCheck() {}
 
   /**
-   * Returns a message if too many records are missing. A namespace is skipped if the user has
-   * accepted that the scale-down loses records of it.
+   * Returns how many records of each namespace must survive a scale-down that starts now.
    *
-   * @param before the record count of each namespace
+   * <p>That is normally the present count. If the user accepts the loss of the writes that only one
+   * pod has, these records are subtracted. With 1,000 records of which 50 lack their second
+   * replica, for example, 950 must survive.
+   */
+  public static SortedMap<String, Long> toKeep(SafetyContext context) {
+    SortedMap<String, Long> counts = new TreeMap<>(NamespaceFacts.recordCounts(context));
+    counts.replaceAll(
+        (name, count) -> Math.max(0, count - IncompleteReplicas.acceptedRecords(context, name)));
+    return counts;
+  }
+
+  /**
+   * Returns a message if too many records are missing. A namespace is skipped if the user has given
+   * up every record that the removed pod could bring back.
+   *
+   * @param before the result of {@link #toKeep} before the scale-down
    * @param countedAt when those records were counted
    */
   public static Optional<String> missing(
@@ -58,7 +75,7 @@ public final class RecordCountCheck {
       long had = namespace.getValue();
       long has = after.getOrDefault(namespace.getKey(), 0L);
       if (isSignificant(had - has, had)
-          && !isAccepted(context, namespace.getKey())
+          && !isGivenUp(context, namespace.getKey())
           && (!removesRecords(context, namespace.getKey())
               || mayHaveLostAllReplicas(context, namespace.getKey(), countedAt))) {
         missing.add(
@@ -68,13 +85,29 @@ public final class RecordCountCheck {
     return missing.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", missing));
   }
 
-  private static boolean isAccepted(SafetyContext context, String namespace) {
+  /**
+   * Returns whether the user has given up all records that the removed pod has in this namespace.
+   * With several replicas, the removal itself discards none of them. Missing records then have
+   * another cause, which the user has not accepted.
+   */
+  private static boolean isGivenUp(SafetyContext context, String namespace) {
+    DataLossOverride consent = context.dataLossOverride();
+    if (consent.caches().contains(namespace)) {
+      return true;
+    }
+    if (!NamespacePresence.isInSpec(context, namespace)) {
+      return consent.covers(namespace, Loss.RECORDS);
+    }
+    boolean hasOneReplica =
+        NamespaceFacts.values(context, namespace, ObservedNamespace::configuredReplicationFactor)
+            .anyMatch(factor -> factor == 1);
     List<String> removed =
         context.operatorState().journal().scaleDown().stream()
             .flatMap(removal -> removal.pods().keySet().stream())
             .toList();
-    return Stream.of(Loss.RECORDS, Loss.UNREPLICATED_WRITES, Loss.onlyOn(removed))
-        .anyMatch(loss -> context.dataLossOverride().covers(namespace, loss));
+    return hasOneReplica
+        && (consent.covers(namespace, Loss.RECORDS)
+            || consent.covers(namespace, Loss.onlyOn(removed)));
   }
 
   /** Returns whether more records are missing than inexact counts explain. */

@@ -1,6 +1,7 @@
 package io.acko.domain.disruption.facts;
 
 import io.acko.domain.api.PersistedKey;
+import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.json.JsonDigest;
@@ -50,10 +51,12 @@ public record DataLossOverride(
   public record Loss(List<String> suffixes, String cost) {
     /**
      * The records that the change itself discards. It removes the namespace, for example, or stops
-     * the only replica of a namespace in memory.
+     * the only replica of a namespace in memory. This includes {@link #UPDATES}.
      */
     public static final Loss RECORDS =
-        new Loss(List.of(""), "the records that the change discards are lost");
+        new Loss(
+            List.of(""),
+            "the records that the change discards are lost, and so are updates that clients make while the only replica is down");
 
     /** The updates that clients make while the only replica of a record is down. */
     public static final Loss UPDATES =
@@ -75,6 +78,15 @@ public record DataLossOverride(
 
     /** The servers reject writes because they are full. No stored record is lost. */
     public static final Loss STOPPED_WRITES = named("stop-writes", "the servers can reject writes");
+
+    private static final List<Loss> WITHOUT_PODS =
+        List.of(
+            RECORDS,
+            UPDATES,
+            EVICTED_RECORDS,
+            UNREPLICATED_WRITES,
+            CRASH_DURING_REFILL,
+            STOPPED_WRITES);
 
     public Loss {
       suffixes = List.copyOf(suffixes);
@@ -180,7 +192,18 @@ public record DataLossOverride(
 
   /** Returns whether the user accepts what happens when a namespace reaches this limit. */
   public boolean covers(Usage limit) {
-    return covers(limit.namespace(), limit.evicts() ? Loss.EVICTED_RECORDS : Loss.STOPPED_WRITES);
+    return lossAt(limit).filter(loss -> covers(limit.namespace(), loss)).isPresent();
+  }
+
+  /**
+   * Returns the loss at this limit; empty if the user cannot accept it. At the memory limit of a
+   * pod, the server does not merely reject writes: the kernel kills it.
+   */
+  private static Optional<Loss> lossAt(Usage limit) {
+    if (limit.limit() == Limit.POD_MEMORY) {
+      return Optional.empty();
+    }
+    return Optional.of(limit.evicts() ? Loss.EVICTED_RECORDS : Loss.STOPPED_WRITES);
   }
 
   private List<String> entries() {
@@ -198,16 +221,39 @@ public record DataLossOverride(
     return LastResort.offer(hint(namespaces, loss), cost(namespaces, _ -> loss));
   }
 
+  /**
+   * Returns the offer to accept the loss at the first of these limits. The text is empty if the
+   * user cannot accept one of the limits, because the change would still wait after the consent.
+   */
+  public String offer(List<Usage> limits) {
+    if (limits.stream().anyMatch(limit -> lossAt(limit).isEmpty())) {
+      return "";
+    }
+    Usage first = limits.getFirst();
+    return offer(List.of(first.namespace()), lossAt(first).orElseThrow());
+  }
+
   private static String cost(Collection<String> namespaces, Function<String, Loss> loss) {
     return namespaces.stream()
         .map(name -> "in namespace " + name + ", " + loss.apply(name).cost())
         .collect(Collectors.joining("; "));
   }
 
-  /** Returns a command that keeps the entries that the user has already set for this change. */
+  /**
+   * Returns a command that keeps the entries that the user has already set for this change.
+   *
+   * <p>A loss that names pods replaces the pods of an earlier consent. Otherwise one consent for
+   * pod 1 and another for pod 2 would add up to the loss of both, which no message has described.
+   */
   private String hint(String outcome, Collection<String> namespaces, Function<String, Loss> loss) {
     Set<String> all = new TreeSet<>(entries());
-    namespaces.forEach(name -> all.addAll(loss.apply(name).entries(name)));
+    for (String name : namespaces) {
+      Loss offered = loss.apply(name);
+      if (!Loss.WITHOUT_PODS.contains(offered)) {
+        all.removeIf(entry -> namesPod(entry, name));
+      }
+      all.addAll(offered.entries(name));
+    }
     String ignored =
         value.isEmpty() || !entries().isEmpty()
             ? ""
@@ -220,6 +266,11 @@ public record DataLossOverride(
             cluster.name(),
             ANNOTATION,
             ShellWord.of(value(all, changeId)));
+  }
+
+  private static boolean namesPod(String entry, String namespace) {
+    return entry.startsWith(namespace + ":")
+        && Loss.WITHOUT_PODS.stream().noneMatch(loss -> loss.entries(namespace).contains(entry));
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.acko.domain.disruption.facts;
 
-import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -47,13 +46,11 @@ public final class DeferredFactors {
     boolean areBack = awaited.stream().allMatch(context::isServing);
     for (var desired : ReplicationFactors.of(context.spec()).byNamespace().entrySet()) {
       String name = desired.getKey();
-      // If the user accepts the risk of one replica or of record evictions, the factor is lowered
-      // at once, because the change may need the room of the second replicas. That is not done if
-      // the spec has one pod, because a single pod gains no room from it.
-      DataLossOverride consent = context.dataLossOverride();
+      // A cache gets the lower factor at once, because the change may need the room of the second
+      // replicas. That is not done if the spec has one pod, because a single pod gains no room from
+      // it. A consent does not end the wait, because no message offers to give up these replicas.
       boolean isExpendable =
-          context.spec().size() > 1
-              && (consent.covers(name, Loss.UPDATES) || consent.coversEvictions(name));
+          context.spec().size() > 1 && context.spec().lifecycle().cacheNamespaces().contains(name);
       int factor = desired.getValue();
       boolean mayWait = !isExpendable && (factor == 1 || (areBack && awaited.size() >= factor));
       int present = mayWait ? presentFactor(context, name) : factor;

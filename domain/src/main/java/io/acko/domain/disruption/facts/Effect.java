@@ -88,7 +88,7 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean sk
       case DisruptionType.Hibernation _ ->
           new Effect(
               List.of(),
-              cluster.neverFormed() || cluster.acceptsInAllNamespaces(Loss.RECORDS)
+              cluster.neverFormed() || cluster.givesUpAllRecordsInHibernation()
                   ? Stops.NOTHING
                   : Stops.MEMBER,
               Returns.ON_RESUME);
@@ -133,7 +133,6 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean sk
     boolean unused =
         cluster.neverFormed()
             && (facts.data() != PodFacts.Data.UNKNOWN
-                || cluster.acceptsInAllNamespaces(Loss.RECORDS)
                 || cluster.acceptsInAllNamespaces(Loss.onlyOn(List.of(pod))));
     boolean harmless =
         switch (facts.membership()) {

@@ -238,7 +238,7 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
         lossBySpec(context.observed().resource(), namespace).isPresent()
             || context.targets().stream().allMatch(pod -> lossOfPvc(context, pod).isEmpty());
     boolean anotherCanFail = context.targetIsDown() && !context.members().isEmpty();
-    if (hasOneReplica && followsFromSpec && !anotherCanFail) {
+    if (hasOneReplica && followsFromSpec && !anotherCanFail && !context.targets().isEmpty()) {
       return Loss.RECORDS;
     }
     List<String> pods = new ArrayList<>(departing(context, namespace));

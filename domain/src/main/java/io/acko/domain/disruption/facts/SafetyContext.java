@@ -11,6 +11,7 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.LostLocalPvcs;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
@@ -243,6 +244,18 @@ public record SafetyContext(
     List<String> names = ServerConfig.namespaceNames(spec());
     return !names.isEmpty()
         && names.stream().allMatch(name -> dataLossOverride().covers(name, loss));
+  }
+
+  /**
+   * Returns whether a hibernation has no records to protect. Every namespace must be a cache, or
+   * lose its records in the hibernation with the user's consent. If a namespace is stored on PVCs,
+   * a consent to lose its records was given for another part of the change.
+   */
+  public boolean givesUpAllRecordsInHibernation() {
+    Set<String> emptied = NonPersistentNamespaces.causes(spec(), observed.names()).keySet();
+    return acceptsInAllNamespaces(Loss.RECORDS)
+        && ServerConfig.namespaceNames(spec()).stream()
+            .allMatch(name -> emptied.contains(name) || dataLossOverride().caches().contains(name));
   }
 
   /** Returns the losses that the user accepts. */

@@ -137,7 +137,7 @@ public final class DataLossDetector {
    * Returns whether the loss is accepted. No consent covers the loss of an earlier incident, or the
    * writes that a crash has lost.
    */
-  private static boolean isAccepted(SafetyContext context, PossibleDataLoss loss) {
+  public static boolean isAccepted(SafetyContext context, PossibleDataLoss loss) {
     boolean isOver =
         context.lastStable().stream().anyMatch(stable -> loss.time().isBefore(stable.since()));
     return loss.namespaces().stream()

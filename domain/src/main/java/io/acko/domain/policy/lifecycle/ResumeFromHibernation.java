@@ -7,7 +7,6 @@ import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.AerospikeEndpoint;
-import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.StartFailures;
@@ -67,26 +66,22 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   private boolean mayGoWithout(List<String> missing) {
-    return mayLose(missing) && missing.stream().noneMatch(this::isStarting);
+    List<String> awaited = HibernationProgress.awaited(context.observed(), hibernation);
+    boolean isAboutToForm = awaited.isEmpty() && !missing.isEmpty();
+    return !isAboutToForm && mayLose() && awaited.stream().noneMatch(this::isStarting);
   }
 
-  private boolean mayLose(List<String> missing) {
-    return context.safety().acceptsInAllNamespaces(Loss.onlyOn(givenUp(missing)));
+  private boolean mayLose() {
+    return context.safety().acceptsInAllNamespaces(Loss.onlyOn(givenUp()));
   }
 
   /**
-   * Returns the pods whose records a resume would give up. While one pod is down, the other servers
-   * form no cluster, so they are missing too. They respond, however, or are still starting, and
-   * keep their records.
+   * Returns the pods whose records a resume would give up. A pod that is still starting keeps its
+   * records.
    */
-  private List<String> givenUp(List<String> missing) {
-    ObservedCluster observed = context.observed();
-    return missing.stream()
+  private List<String> givenUp() {
+    return HibernationProgress.awaited(context.observed(), hibernation).stream()
         .filter(pod -> !isStarting(pod))
-        .filter(
-            pod ->
-                observed.node(pod).known().isEmpty()
-                    || observed.pod(pod).filter(ObservedPod::isFailing).isPresent())
         .toList();
   }
 
@@ -133,8 +128,7 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
                 + missing.stream().map(this::describe).collect(Collectors.joining(", "))
                 + remedy(missing);
     return new PolicyResult.Wait(
-        new WaitReason(
-            Reason.RESUMING, what, mayLose(missing) ? Optional.of(RECHECK) : Optional.empty()));
+        new WaitReason(Reason.RESUMING, what, mayLose() ? Optional.of(RECHECK) : Optional.empty()));
   }
 
   private String remedy(List<String> missing) {
@@ -147,6 +141,11 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
       return "";
     }
     String repair = "; " + PendingPods.remedy(failing.getFirst());
+    if (mayLose()) {
+      return repair
+          + "; the cluster resumes without %s once the other pods have started"
+              .formatted(String.join(", ", givenUp()));
+    }
     DataLossOverride override = DataLossOverride.of(context.resource());
     // To allow data loss, the user needs a change ID that only this message shows. If the
     // annotation already has a value, the user is trying to allow the loss, so the message always
@@ -156,11 +155,10 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
     }
     return repair
         + LastResort.offer(
-            override.hint(
-                ServerConfig.namespaceNames(context.spec()), Loss.onlyOn(givenUp(missing))),
+            override.hint(ServerConfig.namespaceNames(context.spec()), Loss.onlyOn(givenUp())),
             "the cluster resumes without the records of "
-                + String.join(", ", givenUp(missing))
-                + MinClusterSize.outageWithout(context.safety(), givenUp(missing)));
+                + String.join(", ", givenUp())
+                + MinClusterSize.outageWithout(context.safety(), givenUp()));
   }
 
   /**

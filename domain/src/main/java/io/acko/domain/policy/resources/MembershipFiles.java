@@ -154,7 +154,6 @@ final class MembershipFiles {
             .anyMatch(server -> members.contains(server.pod()))
         || (context.pvcs().all().stream()
                 .anyMatch(pvc -> pvc.isBound() && members.contains(pvc.pod()))
-            && !context.safety().acceptsInAllNamespaces(Loss.RECORDS)
             && !context.safety().acceptsInAllNamespaces(Loss.onlyOn(members)));
   }
 

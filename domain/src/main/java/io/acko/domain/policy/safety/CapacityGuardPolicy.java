@@ -2,6 +2,7 @@ package io.acko.domain.policy.safety;
 
 import io.acko.domain.api.Provisional;
 import io.acko.domain.capacity.Assessment;
+import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.NodeMemory;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.checks.CapacityChecks;
@@ -56,22 +57,21 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
   private static PolicyResult byForecast(ReconcileContext context, CapacityFacts facts) {
     DataLossOverride consent = DataLossOverride.of(context.resource());
     for (Assessment rack : facts.ofLimits()) {
-      for (Usage breach : rack.breaches()) {
-        if (!consent.covers(breach)) {
-          if (CapacityChecks.awaitsTtlCount(context.safety(), breach)) {
-            return PolicyResult.waitFor(
-                Reason.USAGE_UNKNOWN, NOT_APPLIED + CapacityChecks.RECOUNTING, RECHECK);
-          }
-          String hint =
-              consent.offer(
-                  List.of(breach.namespace()),
-                  breach.evicts() ? Loss.EVICTED_RECORDS : Loss.STOPPED_WRITES);
-          return PolicyResult.waitFor(
-              breach.evicts() ? Reason.SPEC_WOULD_LOSE_DATA : Reason.INSUFFICIENT_CAPACITY,
-              NOT_APPLIED + rack.explain(breach) + hint,
-              RECHECK);
-        }
+      List<Usage> breaches = rack.breaches().stream().filter(one -> !consent.covers(one)).toList();
+      if (breaches.isEmpty()) {
+        continue;
       }
+      Usage breach = breaches.getFirst();
+      if (CapacityChecks.awaitsTtlCount(context.safety(), breach)) {
+        return PolicyResult.waitFor(
+            Reason.USAGE_UNKNOWN, NOT_APPLIED + CapacityChecks.RECOUNTING, RECHECK);
+      }
+      // No consent lets the operator raise a replication factor whose replicas do not fit.
+      boolean replicasFit = facts.ofReplicas().breaches(Limit.Outcome.STOPS_WRITES).isEmpty();
+      return PolicyResult.waitFor(
+          breach.evicts() ? Reason.SPEC_WOULD_LOSE_DATA : Reason.INSUFFICIENT_CAPACITY,
+          NOT_APPLIED + rack.explain(breach) + (replicasFit ? consent.offer(breaches) : ""),
+          RECHECK);
     }
     return new PolicyResult.InSync();
   }
@@ -106,10 +106,7 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
         NOT_APPLIED
             + "it brings namespace %s closer to %s. The operator cannot check that the records fit, because %s. Wait until the servers report their usage, or revert that edit%s"
                 .formatted(
-                    first.namespace(),
-                    first.limit().setting(),
-                    why,
-                    consent.offer(List.of(first.namespace()), Loss.STOPPED_WRITES)),
+                    first.namespace(), first.limit().setting(), why, consent.offer(tightened)),
         RECHECK);
   }
 

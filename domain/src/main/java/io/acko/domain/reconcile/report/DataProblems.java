@@ -5,6 +5,7 @@ import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RestartDowntime;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.tracking.DataLossDetector;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
@@ -82,10 +83,9 @@ final class DataProblems {
               .formatted(namespaces, pods));
     }
     DisruptionState state = input.operatorState().disruption();
+    SafetyContext context = SafetyContext.of(input.observed(), input.operatorState(), input.now());
     Problem.Severity whileItLasts =
-        planned.explainsAllAbsences()
-                && (isAccepted(input, loss.namespaces(), Loss.RECORDS)
-                    || isAccepted(input, loss.namespaces(), Loss.onlyOn(loss.pods())))
+        planned.explainsAllAbsences() && DataLossDetector.isAccepted(context, loss)
             ? Problem.Severity.INFO
             : Problem.Severity.CRITICAL;
     ClusterKey key = input.observed().resource().key();

@@ -160,14 +160,14 @@ public final class EventFactory {
     };
   }
 
-  /** Reports each pod that was not ready when the cluster resumed from hibernation. */
+  /** Reports each pod without which the cluster has resumed from hibernation. */
   public static List<ClusterEvent> resumedWithoutPods(
       ObservedCluster observed, ClusterStatus after) {
     Optional<HibernationState> hibernation = observed.storedState().hibernation();
     if (hibernation.isEmpty() || after.operatorState().hibernation().isPresent()) {
       return List.of();
     }
-    return HibernationProgress.missing(observed, hibernation.get()).stream()
+    return HibernationProgress.awaited(observed, hibernation.get()).stream()
         .map(
             pod ->
                 ClusterEvent.warning(

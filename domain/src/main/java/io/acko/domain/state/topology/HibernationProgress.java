@@ -73,4 +73,18 @@ public final class HibernationProgress {
         .filter(pod -> observed.pod(pod).filter(ObservedPod::isServerReady).isEmpty())
         .toList();
   }
+
+  /**
+   * Returns the {@link #missing} pods that keep the others from forming a cluster. While one pod is
+   * down, the other servers are not ready either. They respond, however, and only wait for that
+   * pod.
+   */
+  public static List<String> awaited(ObservedCluster observed, HibernationState hibernation) {
+    return missing(observed, hibernation).stream()
+        .filter(
+            pod ->
+                observed.node(pod).known().isEmpty()
+                    || observed.pod(pod).filter(ObservedPod::isFailing).isPresent())
+        .toList();
+  }
 }

@@ -268,6 +268,57 @@ class HibernationPolicyTest {
   }
 
   @Test
+  void consentWorksAtOnceIfTheOtherServersOnlyWaitForTheFailedPod() {
+    TestCluster cluster = woken(sleeping(3));
+    cluster.pod("demo-0-1").down("CrashLoopBackOff").unreachable();
+    cluster.pod("demo-0-0").waitingForOtherServers();
+    cluster.pod("demo-0-2").waitingForOtherServers();
+    cluster.reconcile();
+
+    cluster.acceptOffer(resumeMessage(cluster)).reconcile();
+
+    assertThat(cluster.operatorState().hibernation()).isEmpty();
+    assertThat(cluster.lastResult().events())
+        .filteredOn(event -> event.reason().equals("ResumedWithMissingPod"))
+        .singleElement()
+        .matches(event -> event.message().startsWith("demo-0-1 "));
+    cluster.reconcile();
+    assertThat(minimum(cluster)).as("the consent keeps the usual minimum").contains("2");
+  }
+
+  @Test
+  void consentIsNotOfferedAgainWhileAnotherPodLoadsItsRecords() {
+    TestCluster cluster = woken(sleeping(3));
+    cluster.pod("demo-0-1").down("CrashLoopBackOff").unreachable();
+    cluster.pod("demo-0-2").server(ServerContainerState.RUNNING).unreachable();
+    cluster.reconcile();
+
+    cluster.acceptOffer(resumeMessage(cluster)).later(Duration.ofMinutes(1)).reconcile();
+
+    assertThat(resumeMessage(cluster))
+        .contains("resumes without demo-0-1 once")
+        .doesNotContain("allow-data-loss");
+
+    cluster.pod("demo-0-2").down("CrashLoopBackOff");
+    cluster.later(Duration.ofMinutes(1)).reconcile();
+
+    assertThat(resumeMessage(cluster))
+        .as("a second failure needs its own consent")
+        .contains("allow-data-loss=test:demo-0-1,test:demo-0-2@");
+  }
+
+  private static String resumeMessage(TestCluster cluster) {
+    return cluster.status().problem(Reason.RESUMING).orElseThrow().message();
+  }
+
+  @Test
+  void consentForStoredRecordsDoesNotSkipTheChecksOfAHibernation() {
+    TestCluster cluster = withTerminatingPvcs("demo-0-0", "demo-0-2").allowDataLoss("test");
+
+    assertThat(ScaleDowns.next(cluster, WHILE)).isEmpty();
+  }
+
+  @Test
   void overrideResumesWithoutFailedPod() {
     TestCluster cluster = woken(sleeping(3));
     cluster.pod("demo-0-1").down("CrashLoopBackOff").unreachable();

@@ -11,6 +11,7 @@ import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.HostAndPort;
 import io.acko.domain.breaker.ForceRetryAnnotation;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
@@ -168,15 +169,31 @@ class ScaleDownVerificationPolicyTest {
         .matches(step -> step instanceof WriteStep.Scale back && back.replicas() == 4);
   }
 
-  @Test
-  @Tag("full")
-  void skipsNamespaceWithOverride() {
-    TestCluster cluster = scalingDown(4, 3);
+  @ParameterizedTest
+  @CsvSource({"1, false", "2, true"})
+  void consentToDiscardRecordsEndsTheCountOnlyWithOneReplica(int factor, boolean rollsBack) {
+    TestCluster cluster =
+        TestCluster.stable(TestCluster.spec(4), factor)
+            .withSpec(TestCluster.withReplicationFactor(TestCluster.spec(3), factor))
+            .allowDataLoss("test");
     completeRemoval(cluster, rescale(cluster), "A1");
-    cluster.allowDataLoss("test");
     cluster.pod("demo-0-0").responses().set("namespace/test/master_objects", "0");
-    assertThat(next(cluster, Duration.ofMinutes(1)))
-        .allMatch(WriteStep.SendInfoCommands.class::isInstance);
+
+    assertThat(next(cluster, Duration.ofMinutes(1)).getFirst())
+        .isInstanceOf(rollsBack ? WriteStep.Scale.class : WriteStep.SendInfoCommands.class);
+  }
+
+  /** Of 1000 records, 100 lack their second replica. Three nodes remain. */
+  @ParameterizedTest
+  @CsvSource({"300, false", "290, true"})
+  void consentToUnreplicatedWritesExcusesOnlyThoseRecords(String remaining, boolean rollsBack) {
+    TestCluster cluster = scalingDown(4, 3).accept(Loss.UNREPLICATED_WRITES, "test");
+    cluster.pod("demo-0-0").responses().set("namespace/test/objects", "400");
+    completeRemoval(cluster, rescale(cluster), "A1");
+    cluster.reporting("namespace/test/master_objects", remaining);
+
+    assertThat(next(cluster, Duration.ofMinutes(1)).getFirst())
+        .isInstanceOf(rollsBack ? WriteStep.Scale.class : WriteStep.SendInfoCommands.class);
   }
 
   @Test

@@ -46,6 +46,19 @@ class CapacityGuardPolicyTest {
   }
 
   @Test
+  void noConsentIsOfferedForReplicasThatDoNotFit() {
+    TestCluster cluster =
+        overlaid(SPEC.formatted("stop-writes-used-pct: 60").replace("factor: 2", "factor: 3"));
+    cluster.reporting("namespace/test/data_used_pct", "55");
+
+    PolicyResult.Wait wait =
+        (PolicyResult.Wait) new CapacityGuardPolicy().evaluate(cluster.context());
+
+    assertThat(wait.reason().reason()).isEqualTo(Reason.INSUFFICIENT_CAPACITY);
+    assertThat(wait.reason().message()).doesNotContain("allow-data-loss");
+  }
+
+  @Test
   void limitAboveTheUsageIsApplied() {
     assertThat(waitOf(edited("evict-used-pct: 12"))).isEmpty();
   }
