@@ -117,6 +117,26 @@ class DeferredFactorsTest {
     assertThat(factor(cluster)).isEqualTo(3);
   }
 
+  @Test
+  void appliedFactorCountsIfNoNodeOrStatefulSetRemains() {
+    TestCluster cluster = stable(3, 2).withUnappliedSpec(spec(1, 1));
+    cluster.podNames().forEach(cluster::without);
+
+    cluster.withoutObject(cluster.observed().names().statefulSet(0));
+
+    assertThat(factor(cluster)).isEqualTo(2);
+  }
+
+  @Test
+  void noPodIsAwaitedWhileANodeIsFull() {
+    TestCluster cluster = stable(3, 2).without("demo-0-2").joined("A1");
+    assertThat(DeferredFactors.awaitedPods(cluster.safety())).isEqualTo(pods("2"));
+
+    cluster.reporting("namespace/test/stop_writes", "true");
+
+    assertThat(DeferredFactors.awaitedPods(cluster.safety())).isEmpty();
+  }
+
   private static int factor(TestCluster cluster) {
     return DeferredFactors.inEffect(cluster.safety()).byNamespace().getOrDefault("test", 0);
   }
