@@ -100,9 +100,13 @@
               <targetClasses>
                 <class>io.acko.domain.breaker.*</class>
                 <class>io.acko.domain.disruption.facts.DataLossOverride*</class>
+                <class>io.acko.domain.disruption.facts.Effect*</class>
+                <class>io.acko.domain.disruption.facts.LoweredFactors*</class>
                 <class>io.acko.domain.disruption.facts.MinClusterSize*</class>
                 <class>io.acko.domain.disruption.facts.RecordHolders*</class>
+                <class>io.acko.domain.disruption.facts.ReplacementLoss*</class>
                 <class>io.acko.domain.disruption.facts.RequiredMembers*</class>
+                <class>io.acko.domain.disruption.facts.SuccessorStorage*</class>
                 <class>io.acko.domain.failure.*</class>
                 <class>io.acko.domain.observation.PodAdmission*</class>
                 <class>io.acko.domain.policy.preflight.SuccessorCheck*</class>
@@ -112,10 +116,13 @@
               <targetTests>
                 <test>io.acko.domain.breaker.*</test>
                 <test>io.acko.domain.disruption.DataLossOverrideTest</test>
+                <test>io.acko.domain.disruption.EffectTest</test>
+                <test>io.acko.domain.disruption.LoweredFactorsTest</test>
                 <test>io.acko.domain.disruption.MinClusterSizeTest</test>
                 <test>io.acko.domain.disruption.MissingDataFilesTest</test>
                 <test>io.acko.domain.disruption.RecordHoldersTest</test>
                 <test>io.acko.domain.disruption.RecordSurvivalTest</test>
+                <test>io.acko.domain.disruption.ReplacementLossTest</test>
                 <test>io.acko.domain.disruption.RequiredMembersTest</test>
                 <test>io.acko.domain.failure.*</test>
                 <test>io.acko.domain.observation.PodAdmissionTest</test>

@@ -6,6 +6,7 @@ import io.acko.domain.capacity.ClusterCapacity;
 import io.acko.domain.capacity.Load;
 import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.SafetyResult;
+import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Reading;
@@ -42,7 +43,7 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
           new Reading.Unknown<>(LastResort.omit(blockers.getFirst().message()));
       case SafetyResult.Safe(String key) ->
           state.disruption().lastStable().filter(last -> last.clusterKey().equals(key)).isPresent()
-              ? withAllPartitions(observed, key, cluster.ignored())
+              ? withAllPartitions(cluster, key)
               : new Reading.Unknown<>("its status does not show yet whether records were lost");
     };
   }
@@ -52,8 +53,9 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
    * pods. If those pods could hold all replicas of a partition, the result is unknown, because a
    * backup would read that partition as empty.
    */
-  private static Reading<StableCluster> withAllPartitions(
-      ObservedCluster observed, String key, Set<String> ignored) {
+  private static Reading<StableCluster> withAllPartitions(SafetyContext context, String key) {
+    ObservedCluster observed = context.observed();
+    Set<String> ignored = context.ignored();
     List<String> pods =
         observed.pods().stream()
             .map(ObservedPod::name)
@@ -65,10 +67,7 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
     }
     return cluster.namespaces().stream()
         .filter(
-            name ->
-                cluster
-                    .onNodes(name)
-                    .anyMatch(one -> one.replicationFactor().known().orElse(1) <= ignored.size()))
+            name -> !ignored.isEmpty() && RecordHolders.couldHoldAllCopies(context, ignored, name))
         .<Reading<StableCluster>>map(
             name ->
                 new Reading.Unknown<>(

@@ -220,14 +220,12 @@ public enum Reason implements ApiEnum {
       Category.BLOCKED,
       "a restarted pod is still outdated, so the operator does not restart it again for the same revision",
       "stop mutating admission from changing the pod's acko.io annotations or its ConfigMap volume, then run acko force-reconcile"),
-  EPHEMERAL_DATA(
-      "EphemeralData",
+  RECORDS_ON_BROKEN_POD(
+      "RecordsOnBrokenPod",
       Category.BLOCKED,
-      "the pod's ephemeral storage may hold data that a restart would lose",
-      "back the data up"
-          + LastResort.offer(
-              "after the backup, delete the pod manually",
-              "the data on the pod's ephemeral storage is lost")),
+      "a broken pod may have the only current copy of some records, and its replacement would start without them",
+      "revert the edit that the message names, if it names one; otherwise let the pod start again without deleting it",
+      consent(LastResort.LOSES_ONLY_COPIES)),
   REPLICAS_INCOMPLETE(
       "ReplicasIncomplete",
       Category.BLOCKED,
@@ -674,7 +672,7 @@ public enum Reason implements ApiEnum {
       "correct the spec"
           + LastResort.offer(
               "delete the pod manually",
-              "this loses the records that only this pod holds outside a PVC")),
+              "this loses the records that only this pod holds outside a PVC, or in a data file that the spec no longer uses")),
   POD_HEALTHY(
       "PodHealthy",
       Category.WAITING,
@@ -703,7 +701,7 @@ public enum Reason implements ApiEnum {
               LastResort.LOSES_ONLY_COPIES)
           + LastResort.offer(
               "if a server hangs, delete its pod",
-              "this loses the records that only this pod holds outside a PVC")),
+              "this loses the records that only this pod holds outside a PVC, or in a data file that the spec no longer uses")),
   POD_TERMINATING(
       "PodTerminating",
       Category.WAITING,
@@ -832,7 +830,7 @@ public enum Reason implements ApiEnum {
       "repair the Aerospike node named in the message",
       LastResort.offer(
           "if a server hangs, delete its pod",
-          "this loses the records that only this pod holds outside a PVC")),
+          "this loses the records that only this pod holds outside a PVC, or in a data file that the spec no longer uses")),
   RUNTIME_CONFIG_UNKNOWN(
       "RuntimeConfigUnknown",
       Category.WAITING,

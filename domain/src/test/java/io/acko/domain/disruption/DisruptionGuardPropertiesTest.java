@@ -206,7 +206,6 @@ class DisruptionGuardPropertiesTest {
             SafetyCheck.RESTART_EFFECTIVE,
             SafetyCheck.TARGET_READY,
             SafetyCheck.TARGET_UNHEALTHY,
-            SafetyCheck.NO_EPHEMERAL_DATA,
             SafetyCheck.DATA_PERSISTED,
             SafetyCheck.METADATA_PERSISTED,
             SafetyCheck.MIN_TWO_NODES,

@@ -341,7 +341,8 @@ class DisruptionGuardTest {
   @Test
   void emptyDirDataBlocksReplacement() {
     TestCluster cluster = downWithAnEmptyDirectoryAt("/opt/aerospike/data");
-    assertThat(against(cluster, repair("demo-0-1"))).contains(SafetyCheck.OTHER_PODS_READY);
+    assertThat(against(cluster, repair("demo-0-1")))
+        .contains(SafetyCheck.LAST_COPY_KEPT, SafetyCheck.OTHER_PODS_READY);
     cluster.operatorState(PersistedOperatorState.EMPTY);
     assertThat(examine(cluster, repair("demo-0-1"))).isInstanceOf(SafetyResult.Safe.class);
   }
@@ -445,6 +446,7 @@ class DisruptionGuardTest {
                     .responses()
                     .set("namespace/test/replication-factor", "3")
                     .set("namespace/test/effective_replication_factor", "3"));
+    cluster.withUnappliedSpec(TestCluster.withReplicationFactor(cluster.spec(), 3));
     assertThat(against(cluster, DisruptionRequest.scaleDown("demo-0", 3, "demo-0-2")))
         .containsExactly(SafetyCheck.ENOUGH_NODES);
   }

@@ -78,7 +78,7 @@ class RecordHoldersTest {
   @Test
   void withoutAHistoryAnyPodCouldHoldAllCopies() {
     assertThat(couldHoldAllCopies(stable(4, 2).status(ClusterStatus.NONE), "0")).isTrue();
-    assertThat(RecordHolders.of(stable(4, 2).safety(), "other")).isEmpty();
+    assertThat(RecordHolders.replicas(stable(4, 2).safety(), "other")).isEmpty();
   }
 
   @Test
@@ -419,8 +419,8 @@ class RecordHoldersTest {
 
     assertThat(lossOnStop(cluster).orElseThrow()).startsWith("the namespace ");
     assertThat(RecordHolders.lostInPlannedRestart(cluster.safety())).containsExactly("test");
-    assertThat(holders(cluster).findsOldFiles("demo-0-0", "test").is(false)).isTrue();
     assertThat(holders(cluster).protectedReplicas()).isEmpty();
+    assertThat(emptied(cluster.without("demo-0-0"), "test")).isEqualTo(pods("0"));
   }
 
   @Test
@@ -429,11 +429,12 @@ class RecordHoldersTest {
     cluster.withSpec(
         ClusterSpec.read(
             Doc.of(JsonPrinter.print(cluster.spec().document()).replace(".dat", "-new.dat"))));
-    assertThat(holders(cluster).findsOldFiles("demo-0-0", "test").is(true)).isTrue();
+    cluster.pod("demo-0-0").restartContainer();
+    assertThat(emptied(cluster, "test")).isEmpty();
     assertThat(lossOnStop(cluster)).isPresent();
 
     cluster.without("demo-0-0");
-    assertThat(holders(cluster).findsOldFiles("demo-0-0", "test").known()).isEmpty();
+    assertThat(emptied(cluster, "test")).isEqualTo(pods("0"));
     assertThat(holders(cluster).intact()).isEqualTo(pods("0 1 2"));
 
     cluster.addPod("demo-0-0", 0, "A1");

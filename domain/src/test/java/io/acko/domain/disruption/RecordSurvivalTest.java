@@ -238,7 +238,11 @@ class RecordSurvivalTest {
     return PvcFixtures.withBody(claim, claim.body().overlaidBy(Doc.of(patch)));
   }
 
+  /** In doubt, a stopped pod counts both as intact and as emptied. */
   private static Optional<Boolean> findsOldFiles(TestCluster cluster) {
-    return holders(cluster).findsOldFiles(POD, "test").known();
+    cluster.pod(POD).restartContainer();
+    boolean isIntact = holders(cluster).intact().contains(POD);
+    boolean isEmptied = holders(cluster).emptied("test", Optional.empty()).contains(POD);
+    return isIntact == isEmptied ? Optional.empty() : Optional.of(isIntact);
   }
 }

@@ -140,22 +140,19 @@ class SoleBlockerTest {
     assertBlockedOnlyBy(SafetyCheck.RESTART_EFFECTIVE, cluster, RESTART);
   }
 
-  /** An orphan is replaced without any check of the other nodes. */
   @Test
-  void orphanWithDataInEmptyDirIsNotReplaced() {
+  void podWithWritesThatAFullNodeHasRejectedKeepsItsEmptyDir() {
     TestCluster cluster =
         stable(
             Clusters.persistent(3),
             "{storage: {volumes: [{name: data, source: {emptyDir: {}},"
                 + " aerospike: {path: /opt/aerospike/data}}]}}");
-    cluster
-        .pod(TARGET)
-        .responses()
-        .set("statistics/cluster_size", "0")
-        .set("statistics/cluster_key", "0")
-        .set("statistics/migrate_allowed", "false");
+    cluster.pod(TARGET).down("CrashLoopBackOff");
+    cluster.joined("5EEE").withSpec(TestCluster.changed(cluster.spec()));
+    var full = Map.of("test", List.of(cluster.observed().pod(OTHER).orElseThrow().uid()));
+    changeState(cluster, state -> state.withOutOfBlocks(new TreeMap<>(full)));
 
-    assertBlockedOnlyBy(SafetyCheck.NO_EPHEMERAL_DATA, cluster, REPAIR);
+    assertBlockedOnlyBy(SafetyCheck.LAST_COPY_KEPT, cluster, REPAIR);
   }
 
   @Test

@@ -8,6 +8,7 @@ import static io.acko.domain.disruption.checks.SafetyCheck.HOLD_PREPARED;
 import static io.acko.domain.disruption.checks.SafetyCheck.INTEGRITY;
 import static io.acko.domain.disruption.checks.SafetyCheck.ISOLATED_NODE_EMPTY;
 import static io.acko.domain.disruption.checks.SafetyCheck.KEY_CHANGED;
+import static io.acko.domain.disruption.checks.SafetyCheck.LAST_COPY_KEPT;
 import static io.acko.domain.disruption.checks.SafetyCheck.LOSSES_BELOW_REPLICATION_FACTOR;
 import static io.acko.domain.disruption.checks.SafetyCheck.LOSS_HISTORY_KNOWN;
 import static io.acko.domain.disruption.checks.SafetyCheck.LOST_SERVER_GONE;
@@ -18,7 +19,6 @@ import static io.acko.domain.disruption.checks.SafetyCheck.MIN_TWO_NODES;
 import static io.acko.domain.disruption.checks.SafetyCheck.NAMESPACES_AGREE;
 import static io.acko.domain.disruption.checks.SafetyCheck.NODES_REACHABLE;
 import static io.acko.domain.disruption.checks.SafetyCheck.NODE_IDS_UNIQUE;
-import static io.acko.domain.disruption.checks.SafetyCheck.NO_EPHEMERAL_DATA;
 import static io.acko.domain.disruption.checks.SafetyCheck.NO_MIGRATIONS;
 import static io.acko.domain.disruption.checks.SafetyCheck.NO_OTHER_DISRUPTION;
 import static io.acko.domain.disruption.checks.SafetyCheck.NO_RECORDS_EVICTED;
@@ -178,8 +178,9 @@ final class Invariants {
       require(OTHERS_HOLD_RECORDS);
     } else if (effect.replacesBrokenPod() && effect.reliesOnCluster()) {
       require(LOSS_HISTORY_KNOWN, LOSSES_BELOW_REPLICATION_FACTOR, ISOLATED_NODE_EMPTY);
-    } else if (effect.replacesBrokenPod()) {
-      require(NO_EPHEMERAL_DATA);
+    }
+    if (effect.replacesBrokenPod() && effect.stops() == Stops.UNREADY_POD) {
+      require(LAST_COPY_KEPT);
     }
     if (effect.stops() == Stops.LOST_POD) {
       require(WAS_REPLICATED);

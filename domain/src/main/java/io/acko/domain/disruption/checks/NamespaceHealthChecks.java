@@ -268,8 +268,8 @@ final class NamespaceHealthChecks {
     Optional<Integer> replicas = NamespaceFacts.values(context, name, factor).min(Integer::compare);
     // The history lacks a namespace that only some pods have so far.
     boolean keepsCopy =
-        RecordHolders.beforeDisruption(context, name)
-            .map(holders -> !holders.couldHoldAllCopies(down, name))
+        RecordHolders.othersHaveCopies(context, name)
+            .known()
             .orElseGet(() -> replicas.filter(count -> down.size() < count).isPresent());
     boolean hasOneReplica = replicas.equals(Optional.of(1));
     if (down.isEmpty() || (keepsCopy && !hasOneReplica)) {
@@ -315,15 +315,12 @@ final class NamespaceHealthChecks {
   static List<String> checkEnoughNodes(SafetyContext context) {
     int remaining =
         context.topology().pods().size() - context.targets().size() - context.ignored().size();
-    // If the spec lowers a replication factor to 1, the nodes get that factor only after the
-    // scale-down. Their present factor must then not block the scale-down.
-    Map<String, Integer> desired = ReplicationFactors.of(context.spec()).byNamespace();
+    // The factor of the spec counts. The nodes may get a lower factor only during or after the
+    // scale-down, so their present factor must not block it.
     List<String> failures = new ArrayList<>();
-    for (String name : NamespaceFacts.names(context)) {
-      if (NamespacePresence.isInSpec(context, name)
-          && (remaining < 1 || desired.getOrDefault(name, 0) != 1)
-          && NamespaceFacts.values(context, name, ObservedNamespace::configuredReplicationFactor)
-              .anyMatch(replicas -> replicas > remaining)) {
+    for (var factor : ReplicationFactors.of(context.spec()).byNamespace().entrySet()) {
+      String name = factor.getKey();
+      if (factor.getValue() > remaining && NamespaceFacts.names(context).contains(name)) {
         failures.add(
             "namespace "
                 + name

@@ -67,19 +67,17 @@ public final class NodeLossChecks {
    * a record. That is also assumed if the history does not include the namespace.
    */
   static Optional<String> tooManyLost(SafetyContext context, String namespace) {
-    List<String> lost = RecordHolders.departing(context, namespace);
-    Optional<RecordHolders> holders = RecordHolders.beforeDisruption(context, namespace);
-    if (holders.filter(known -> !known.couldHoldAllCopies(lost, namespace)).isPresent()) {
+    if (RecordHolders.othersHaveCopies(context, namespace).is(true)) {
       return Optional.empty();
     }
     return Optional.of(
         "namespace %s had %s replicas when the cluster was last stable, and %s left since then"
             .formatted(
                 namespace,
-                holders
-                    .map(known -> String.valueOf(known.replicas(namespace)))
+                RecordHolders.replicas(context, namespace)
+                    .map(String::valueOf)
                     .orElse("an unknown number of"),
-                String.join(", ", lost)));
+                String.join(", ", RecordHolders.departing(context, namespace))));
   }
 
   /** Returns whether {@link #tooManyLost} applies to a namespace whose loss is not accepted. */

@@ -1,8 +1,8 @@
 package io.acko.domain.disruption.checks;
 
-import io.acko.domain.disruption.facts.EphemeralStorage;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
 import io.acko.domain.disruption.facts.OrphanNodes;
+import io.acko.domain.disruption.facts.ReplacementLoss;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.ObservedPod;
@@ -91,18 +91,9 @@ final class PodChecks {
         .toList();
   }
 
-  static List<String> checkNoEphemeralData(SafetyContext context) {
+  static List<String> checkLastCopyKept(SafetyContext context) {
     return context.targets().stream()
-        .flatMap(
-            pod ->
-                EphemeralStorage.volumesAtRisk(context, pod).stream()
-                    .map(
-                        volume ->
-                            "emptyDir volume "
-                                + volume
-                                + " of "
-                                + pod
-                                + " may hold data that would be lost"))
+        .flatMap(pod -> ReplacementLoss.of(context, pod).stream())
         .toList();
   }
 

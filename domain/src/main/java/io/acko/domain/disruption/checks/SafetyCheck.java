@@ -53,8 +53,8 @@ public enum SafetyCheck {
   TARGET_UNHEALTHY(Reason.POD_HEALTHY, NodeLossChecks::checkTargetUnhealthy),
   /** It is known whether the target's server container is running. */
   STATE_KNOWN(Reason.POD_STATE_UNKNOWN, PodChecks::stateKnown),
-  /** No emptyDir volume of the target holds data. */
-  NO_EPHEMERAL_DATA(Reason.EPHEMERAL_DATA, PodChecks::checkNoEphemeralData),
+  /** The successor of a broken pod reads the data files that have the last copy of a record. */
+  LAST_COPY_KEPT(Reason.RECORDS_ON_BROKEN_POD, PodChecks::checkLastCopyKept),
   /** An unready pod may hold the last replica, so removing it requires {@code maxIgnorablePods}. */
   UNREADY_POD_IGNORABLE(Reason.UNREADY_POD_MAY_HOLD_DATA, PodChecks::checkUnreadyPodIgnorable),
   /** The server of a lost pod does not respond and is not a member of the cluster. */

@@ -71,16 +71,7 @@ public final class DeferredFactors {
    * full, because the lower factor gives it room.
    */
   public static List<String> awaitedPods(SafetyContext context) {
-    // The new stable state counts only once it is in the status, because that write can fail.
-    return context
-        .observed()
-        .storedState()
-        .disruption()
-        .lastStable()
-        .filter(_ -> FullNodes.of(context).isEmpty())
-        .map(stable -> new RecordHolders(context, stable))
-        .map(holders -> holders.pods().stream().filter(holders::hasStopped).toList())
-        .orElse(List.of());
+    return FullNodes.of(context).isEmpty() ? RecordHolders.stoppedSinceStable(context) : List.of();
   }
 
   /**

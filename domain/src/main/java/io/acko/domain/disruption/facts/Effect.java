@@ -37,7 +37,8 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean sk
     STORED_COPY,
     /**
      * The cluster loses nothing that needs protection: the pods have no records, the records stay
-     * on their volumes, or the user accepts their loss.
+     * on their volumes, other pods have current copies of a stopped pod's records, or the user
+     * accepts their loss.
      */
     NOTHING
   }
@@ -127,25 +128,23 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean sk
 
   /** Returns what the cluster loses when this broken pod is deleted and created again. */
   private static Stops replaced(String pod, SafetyContext cluster) {
-    SafetyContext others =
-        cluster.with(new Effect(List.of(pod), Stops.UNREADY_POD, Returns.AS_SPECIFIED));
     PodFacts facts = cluster.facts(pod);
     boolean unused =
         cluster.neverFormed()
             && (facts.data() != PodFacts.Data.UNKNOWN
                 || cluster.acceptsInAllNamespaces(Loss.RECORDS)
                 || cluster.acceptsInAllNamespaces(Loss.onlyOn(List.of(pod))));
-    boolean harmless =
+    boolean needsNoStableCluster =
         switch (facts.membership()) {
           // An orphan's server still runs, so an unknown state of another node blocks its stop.
           case ORPHAN ->
               cluster.observed().servers().stream()
                   .allMatch(server -> cluster.node(server.pod()).known().isPresent());
           case REFUSED -> facts.data() == PodFacts.Data.NONE;
-          case NEVER_JOINED, STOPPED ->
-              !cluster.hasLostVolume(pod) && EphemeralStorage.volumesAtRisk(others, pod).isEmpty();
+          case NEVER_JOINED, STOPPED -> !cluster.hasLostVolume(pod);
           case ISOLATED, UNREADY, MEMBER -> false;
         };
+    boolean harmless = needsNoStableCluster && ReplacementLoss.of(cluster, pod).isEmpty();
     return unused || harmless ? Stops.NOTHING : Stops.UNREADY_POD;
   }
 

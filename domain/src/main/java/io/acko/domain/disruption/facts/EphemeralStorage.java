@@ -69,7 +69,8 @@ public final class EphemeralStorage {
     return volumesWithData(context.observed().resource(), context.topology().rackOf(pod));
   }
 
-  private static boolean hasUnusedVolumes(SafetyContext context, String name) {
+  /** Returns whether no server has ever written to the emptyDir volumes of the pod. */
+  static boolean hasUnusedVolumes(SafetyContext context, String name) {
     return context.facts(name).isNew()
         || context
             .pod(name)

@@ -13,10 +13,8 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
-import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.ClusterPvcs;
-import io.acko.domain.state.storage.LocalPvcs;
 import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
@@ -26,6 +24,7 @@ import io.acko.domain.state.storage.SupersededStorage;
 import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.Refill;
 import io.acko.domain.status.StableClusterSnapshot;
 import java.util.ArrayList;
@@ -41,26 +40,64 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
- * Determines where the records are. The minimum cluster size, the loss report, the safety checks
- * and {@code acko plan} all ask this class three questions:
+ * Determines where the records are. The minimum cluster size, the loss report and the safety checks
+ * all rely on this class.
  *
- * <ul>
- *   <li>Which pods still have their records? See {@link #intact}.
- *   <li>Could some pods hold all copies of a record? See {@link #couldHoldAllCopies}.
- *   <li>Would a pod that stops now return with its records? See {@link #lossOnStop}.
- * </ul>
+ * <p>Community Edition does not report which records are missing, so the operator reasons from a
+ * history in the status:
  *
- * <p>Community Edition does not report which records are missing. The operator therefore keeps a
- * snapshot of the pods that together had all replicas of all records. These pods are called the
- * holders. This class compares the snapshot with the present pods and PVCs, to find the holders
- * that have stopped or lost their storage.
+ * <ol>
+ *   <li><b>Remember.</b> Whenever the cluster is stable, the operator records its pods, their
+ *       containers and PVCs, and the number of replicas in each namespace. These pods are the
+ *       <i>holders</i>: together they have every copy of every record.
+ *   <li><b>Follow.</b> Until the cluster is stable again, {@code RecoveryTracker} adds each pod
+ *       that joins. If the running pods finish their migrations without an absent pod, the cluster
+ *       has <i>recovered</i>, and that pod is no longer a holder. A lowered replication factor
+ *       counts at once ({@link LoweredFactors}).
+ *   <li><b>Compare.</b> The present pods and PVCs show which holders {@link #hasStopped have
+ *       stopped}, and which still have their data files ({@link #intact}).
+ *   <li><b>Count.</b> The operator does not know which pods share a record. With R replicas, it
+ *       therefore assumes that any R holders {@link #couldHoldAllCopies could hold all copies} of
+ *       some record. While a single copy is being passed on, as to an emptied pod, one holder is
+ *       enough. Such a holder is called a <i>source</i>.
+ *   <li><b>Look ahead.</b> Before a pod stops, the operator counts it together with the holders
+ *       that have already left ({@link #othersHaveCopies}). It also checks whether the pod would
+ *       return with its records ({@link #lossOnStop}).
+ * </ol>
+ *
+ * <p>For example, the pods A, B and C are stable with two replicas. Any two of them have every
+ * record, so the minimum cluster size is 2. The user renames the data file, and C restarts with an
+ * empty file. While C is being filled, A crashes. Two holders have now left, so the old file of A
+ * may have the only copy of the records that A shared with C. The cluster waits for A, and the
+ * operator does not replace A, whose successor would start with an empty file too. Had the
+ * migrations finished before the crash, A would count alone, and be replaced at once.
+ *
+ * <p>A caller does not choose a history. An instance from {@link #latest} describes the present
+ * holders, and a method that must look further back does so itself.
  */
-public record RecordHolders(SafetyContext context, StableClusterSnapshot snapshot) {
+public final class RecordHolders {
+  private final SafetyContext context;
+  private final StableClusterSnapshot snapshot;
 
-  /** Returns the most recent holders; empty if the status has no history. */
+  private RecordHolders(SafetyContext context, StableClusterSnapshot recorded) {
+    this.context = context;
+    this.snapshot = LoweredFactors.applyTo(recorded, context.observed());
+  }
+
+  /** Returns the present holders; empty if the status has no history. */
   public static Optional<RecordHolders> latest(SafetyContext context) {
     DisruptionState history = context.operatorState().disruption();
     return history.holders().or(history::lastStable).map(one -> new RecordHolders(context, one));
+  }
+
+  /** Returns the observation with which the holders are compared. */
+  public SafetyContext context() {
+    return context;
+  }
+
+  /** Returns what the history records about the holders. */
+  public StableClusterSnapshot snapshot() {
+    return snapshot;
   }
 
   /**
@@ -70,11 +107,20 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
    * protects. A namespace with fewer replicas may then still have records on the missing pods, so
    * these pods remain its holders.
    */
-  public static Optional<RecordHolders> of(SafetyContext context, String namespace) {
+  private static Optional<RecordHolders> of(SafetyContext context, String namespace) {
     return withoutRecovery(context)
         .filter(all -> !all.recovers(namespace))
         .or(() -> latest(context))
         .filter(holders -> holders.snapshot.storage().replicas().containsKey(namespace));
+  }
+
+  /** Like {@link #of}. If the later holders lack the namespace, the last stable ones count. */
+  private RecordHolders holdersOf(String namespace) {
+    return of(context, namespace).or(() -> lastStable(context)).orElse(this);
+  }
+
+  private static Optional<RecordHolders> lastStable(SafetyContext context) {
+    return context.lastStable().map(stable -> new RecordHolders(context, stable));
   }
 
   /**
@@ -82,7 +128,7 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
    * returned before the cluster recovered, it may have crashed together with a pod that is still
    * missing. Its unflushed writes are then only on that pod, so the recovery does not count.
    */
-  public static Optional<RecordHolders> beforeDisruption(SafetyContext context, String namespace) {
+  private static Optional<RecordHolders> beforeDisruption(SafetyContext context, String namespace) {
     return of(context, namespace)
         .map(known -> withoutRecovery(context).filter(_ -> known.hasReturnedPod()).orElse(known));
   }
@@ -126,13 +172,14 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
     return stored;
   }
 
-  /**
-   * Returns how many replicas each record of a namespace has. A factor that was lowered since the
-   * snapshot counts at once, because the nodes drop the other replicas at their next rebalance.
-   */
+  /** Returns how many replicas each record of a namespace has; empty without a history. */
+  public static Optional<Integer> replicas(SafetyContext context, String namespace) {
+    return of(context, namespace).map(holders -> holders.replicas(namespace));
+  }
+
+  /** Returns how many replicas each record of a namespace has on these holders. */
   public int replicas(String namespace) {
-    return NamespaceFacts.values(context, namespace, ObservedNamespace::configuredReplicationFactor)
-        .reduce(snapshot.storage().replicas().getOrDefault(namespace, 1), Math::min);
+    return snapshot.storage().replicas().getOrDefault(namespace, 1);
   }
 
   /**
@@ -143,9 +190,7 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
    * then decides.
    */
   public Optional<Integer> protectedReplicas() {
-    return protectedNamespaces().stream()
-        .map(name -> snapshot.storage().replicas().getOrDefault(name, 1))
-        .min(Integer::compare);
+    return protectedNamespaces().stream().map(this::replicas).min(Integer::compare);
   }
 
   /** Returns the namespaces of {@link #protectedReplicas}. */
@@ -169,12 +214,16 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
   /** Like the method of the same name for known holders. Without a history, the answer is yes. */
   public static boolean couldHoldAllCopies(
       SafetyContext context, Collection<String> some, String namespace) {
-    return of(context, namespace).stream()
-        .allMatch(holders -> holders.couldHoldAllCopies(some, namespace));
+    Optional<RecordHolders> holders = of(context, namespace);
+    return holders.isEmpty() || holders.get().mayHaveAllCopies(some, namespace);
   }
 
   /** Returns whether these pods together could hold all current copies of some record. */
   public boolean couldHoldAllCopies(Collection<String> some, String namespace) {
+    return holdersOf(namespace).mayHaveAllCopies(some, namespace);
+  }
+
+  private boolean mayHaveAllCopies(Collection<String> some, String namespace) {
     return couldHoldAllCopies(some, replicas(namespace));
   }
 
@@ -193,8 +242,8 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
 
   /** Returns the pods that the cluster has recovered without, if they still have their storage. */
   Stream<String> withOlderCopies() {
-    return context.lastStable().stream()
-        .flatMap(stable -> new RecordHolders(context, stable).intact().stream())
+    return lastStable(context).stream()
+        .flatMap(stable -> stable.intact().stream())
         .filter(this::wasLeftBehind);
   }
 
@@ -222,6 +271,30 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
   }
 
   /**
+   * Returns whether every record of a namespace has a current copy outside the {@link #departing}
+   * pods. The answer is unknown if the history lacks the namespace.
+   */
+  public static Reading<Boolean> othersHaveCopies(SafetyContext context, String namespace) {
+    Optional<RecordHolders> holders = beforeDisruption(context, namespace);
+    if (holders.isEmpty()) {
+      return new Reading.Unknown<>("the history lacks namespace " + namespace);
+    }
+    List<String> away = departing(context, namespace);
+    return new Reading.Known<>(!holders.get().mayHaveAllCopies(away, namespace));
+  }
+
+  /**
+   * Returns the members of the last stable cluster whose servers have stopped since. A new stable
+   * state counts only once it is in the status, because that write can fail.
+   */
+  static List<String> stoppedSinceStable(SafetyContext context) {
+    return context.observed().storedState().disruption().lastStable().stream()
+        .map(stable -> new RecordHolders(context, stable))
+        .flatMap(holders -> holders.pods().stream().filter(holders::hasStopped))
+        .toList();
+  }
+
+  /**
    * Returns what the user must accept if the {@link #departing} pods could hold all copies of a
    * record. With one replica, that risk follows from the spec, and one consent covers all pods of
    * the change. Any other risk follows from a failure. The consent then names the pods, so that it
@@ -236,7 +309,8 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
                 .anyMatch(factor -> factor == 1);
     boolean followsFromSpec =
         lossBySpec(context.observed().resource(), namespace).isPresent()
-            || context.targets().stream().allMatch(pod -> lossOfPvc(context, pod).isEmpty());
+            || context.targets().stream()
+                .allMatch(pod -> new SuccessorStorage(context, pod).lossOfPvc().isEmpty());
     boolean anotherCanFail = context.targetIsDown() && !context.members().isEmpty();
     if (hasOneReplica && followsFromSpec && !anotherCanFail) {
       return Loss.RECORDS;
@@ -260,10 +334,7 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
    */
   private static boolean haveCopiesElsewhere(
       SafetyContext context, List<String> pods, String namespace) {
-    List<String> away = departing(context.evicting(pods), namespace);
-    return beforeDisruption(context, namespace)
-        .filter(holders -> !holders.couldHoldAllCopies(away, namespace))
-        .isPresent();
+    return othersHaveCopies(context.evicting(pods), namespace).is(true);
   }
 
   /**
@@ -305,6 +376,10 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
    *     replication factor
    */
   public List<String> emptied(String namespace, Optional<Refill> refill) {
+    return holdersOf(namespace).withoutRecords(namespace, refill);
+  }
+
+  private List<String> withoutRecords(String namespace, Optional<Refill> refill) {
     // Hibernation starts only if every namespace survives it or its loss is accepted.
     boolean hibernates = context.operatorState().hibernation().isPresent();
     Optional<Refill> early =
@@ -377,7 +452,7 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
    * starts again. If the spec changes the storage, the answer is unknown until the pod shows which
    * configuration it has.
    */
-  public Reading<Boolean> findsOldFiles(String name, String namespace) {
+  private Reading<Boolean> findsOldFiles(String name, String namespace) {
     ObjectNames names = context.observed().names();
     if (NonPersistentNamespaces.causes(appliedSpec(), names).containsKey(namespace)) {
       return new Reading.Known<>(false);
@@ -486,8 +561,23 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
     return context.observed().object(new ObjectRef(ObjectKind.PERSISTENT_VOLUME_CLAIM, name));
   }
 
+  /**
+   * Returns whether so many volumes of a reported loss are back under new PVCs that every record
+   * has a copy again. Only a loss since the cluster was last stable can end in this way.
+   */
+  public static boolean haveVolumesReturned(SafetyContext context, PossibleDataLoss loss) {
+    Optional<RecordHolders> stable = lastStable(context);
+    if (stable.isEmpty() || loss.time().isBefore(stable.get().snapshot.since())) {
+      return false;
+    }
+    RecordHolders holders = stable.get();
+    List<String> stillLost = new ArrayList<>(loss.pods());
+    return stillLost.removeAll(holders.withRetainedVolume().map(Pvc::pod).toList())
+        && loss.namespaces().stream().noneMatch(name -> holders.mayHaveAllCopies(stillLost, name));
+  }
+
   /** Returns the PVCs that were recreated since the snapshot and got their volume back. */
-  public Stream<Pvc> withRetainedVolume() {
+  private Stream<Pvc> withRetainedVolume() {
     return ClusterPvcs.of(context.observed()).all().stream()
         .filter(
             pvc -> {
@@ -500,7 +590,11 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
    * Returns whether a recreated pod is known to find none of its stored records, because it has
    * lost the PVCs or the data files of every namespace.
    */
-  public boolean startsEmpty(String pod) {
+  public static boolean startsEmpty(SafetyContext context, String pod) {
+    return lastStable(context).filter(holders -> holders.findsNoRecords(pod)).isPresent();
+  }
+
+  private boolean findsNoRecords(String pod) {
     List<String> gone = Stream.concat(lostPvcs(pod), unusablePvcs(pod)).toList();
     Set<String> stored = storedReplicas().keySet();
     List<String> readable =
@@ -553,57 +647,9 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
   public static Optional<String> lossOnStop(SafetyContext context, String namespace) {
     return context.targetsReturn()
         ? context.targets().stream()
-            .flatMap(pod -> lossOnStop(context, pod, namespace).stream())
+            .flatMap(pod -> new SuccessorStorage(context, pod).loss(namespace).stream())
             .findFirst()
         : Optional.of("the pod is removed");
-  }
-
-  private static Optional<String> lossOnStop(SafetyContext context, String pod, String namespace) {
-    ClusterResource resource = context.observed().resource();
-    Optional<String> bySpec = lossBySpec(resource, namespace);
-    if (bySpec.isPresent()) {
-      return bySpec.map(cause -> "the namespace " + cause);
-    }
-    if (!LocalPvcs.release(context.observed(), List.of(pod)).isEmpty()) {
-      return Optional.of("deleteLocalStorageOnRestart deletes the PVC");
-    }
-    Optional<String> byFailure = lossOfPvc(context, pod);
-    if (byFailure.isPresent()) {
-      return byFailure;
-    }
-    // A pod may run neither the applied nor the desired spec. The code below then compares its data
-    // files with those of the desired spec. A restart that ends stalled migrations skips this: no
-    // new spec is recorded as applied during a stall, so the comparison would block each further
-    // increase of the storage.
-    if (context.effect().endsStall()
-        || context.pod(pod).filter(one -> runsKnownSpec(resource, one)).isPresent()) {
-      return Optional.empty();
-    }
-    Optional<List<NamespaceStorage>> running =
-        context.pod(pod).flatMap(one -> SupersededStorage.of(context.observed(), one));
-    if (running.isEmpty()) {
-      return Optional.of(
-          "the new pod may not find them: the pod runs a configuration that is not recorded, so its data files are unknown");
-    }
-    Rack rack = resource.rack(context.pod(pod).orElseThrow().rack());
-    List<NamespaceStorage> desired = NamespaceStorage.of(resource.spec(), rack, resource.names());
-    return NamespaceStorage.named(running.get(), namespace)
-        .flatMap(
-            old ->
-                NamespaceStorage.named(desired, namespace)
-                    .map(old::lossOnChangeTo)
-                    .orElse(Optional.of("was removed from the spec")))
-        .map(cause -> "the namespace " + cause);
-  }
-
-  private static Optional<String> lossOfPvc(SafetyContext context, String pod) {
-    if (LostPods.replacesPvcs(context, pod)) {
-      return Optional.of("replaceLostPodsAfter deletes the local PVC");
-    }
-    if (!ClusterPvcs.of(context.observed()).beingDeleted(pod).isEmpty()) {
-      return Optional.of("a PVC of the pod is being deleted");
-    }
-    return Optional.empty();
   }
 
   static Optional<String> lossBySpec(ClusterResource resource, String namespace) {
@@ -625,13 +671,6 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
             () ->
                 Optional.ofNullable(
                     NonPersistentNamespaces.onPlannedRestart(before, after, names).get(namespace)));
-  }
-
-  private static boolean runsKnownSpec(ClusterResource resource, ObservedPod pod) {
-    return resource
-        .desiredAndAppliedSpecs()
-        .flatMap(spec -> spec.rack(pod.rack()).map(rack -> ServerConfig.of(spec, rack)).stream())
-        .anyMatch(config -> config.hash(resource.names()).equals(pod.runningHash()));
   }
 
   /**

@@ -12,7 +12,6 @@ import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.state.storage.ClusterPvcs;
-import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PossibleDataLoss;
@@ -120,17 +119,8 @@ public final class DataLossDetector {
    * report is then dropped. If the loss also has another cause, it is detected again.
    */
   private static boolean hasVolumeReturned(SafetyContext context, PossibleDataLoss loss) {
-    Optional<StableClusterSnapshot> stable = context.lastStable();
-    if (loss.kind() != PossibleDataLoss.Kind.STORAGE_LOST
-        || stable.isEmpty()
-        || loss.time().isBefore(stable.get().since())) {
-      return false;
-    }
-    RecordHolders holders = new RecordHolders(context, stable.get());
-    List<String> stillLost = new ArrayList<>(loss.pods());
-    return stillLost.removeAll(holders.withRetainedVolume().map(Pvc::pod).toList())
-        && loss.namespaces().stream()
-            .noneMatch(name -> holders.couldHoldAllCopies(stillLost, name));
+    return loss.kind() == PossibleDataLoss.Kind.STORAGE_LOST
+        && RecordHolders.haveVolumesReturned(context, loss);
   }
 
   /**
@@ -198,9 +188,8 @@ public final class DataLossDetector {
   private static Optional<PossibleDataLoss> detect(
       SafetyContext context, StableClusterSnapshot stable, DisruptionState updated) {
     SortedMap<String, List<String>> affected = new TreeMap<>();
+    RecordHolders holders = RecordHolders.latest(context).orElseThrow();
     for (String name : stable.storage().replicas().keySet()) {
-      RecordHolders holders =
-          RecordHolders.of(context, name).orElse(new RecordHolders(context, stable));
       List<String> emptied = holders.emptied(name, updated.refill());
       if (holders.couldHoldAllCopies(emptied, name)) {
         affected.put(name, emptied);
@@ -218,10 +207,9 @@ public final class DataLossDetector {
             .orElse(context.now());
     Optional<PossibleDataLoss> records = lossOf(affected, time, PossibleDataLoss.Kind.STORAGE_LOST);
     // An accepted loss, such as that of a cache, must not hide a loss in the other namespace.
-    return records.stream().allMatch(loss -> isAccepted(context, loss))
-        ? RecordHolders.latest(context)
-            .flatMap(
-                latest -> overwritten(latest, time).or(() -> recentWrites(latest, updated, time)))
+    return records.isEmpty() || isAccepted(context, records.get())
+        ? overwritten(holders, time)
+            .or(() -> recentWrites(holders, updated, time))
             .or(() -> records)
         : records;
   }

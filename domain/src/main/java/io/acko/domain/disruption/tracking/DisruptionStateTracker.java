@@ -4,6 +4,7 @@ import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.IncompleteReplicas;
 import io.acko.domain.disruption.checks.IneffectiveRestarts;
 import io.acko.domain.disruption.checks.NodeLossChecks;
+import io.acko.domain.disruption.facts.LoweredFactors;
 import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.facts.MissingDataFiles;
 import io.acko.domain.disruption.facts.SafetyContext;
@@ -30,16 +31,19 @@ public final class DisruptionStateTracker {
 
   /** Returns the stored state, updated with what this observation shows. */
   public static PersistedOperatorState update(ObservedCluster observed, Instant time) {
-    PersistedOperatorState stored =
-        withHistory(observed, time.truncatedTo(ChronoUnit.MILLIS))
+    Instant now = time.truncatedTo(ChronoUnit.MILLIS);
+    PersistedOperatorState known =
+        withHistory(observed, now)
             .withDisruption(
                 state -> state.withSnapshots(one -> MissingDataFiles.track(one, observed)));
+    PersistedOperatorState stored =
+        known.withDisruption(_ -> LoweredFactors.track(known, observed, now));
     SafetyContext context =
         withoutHarmfulScaleDown(
             SafetyContext.of(
                 observed,
                 stored.withJournal(journal -> DisruptionProgress.update(journal, observed)),
-                time.truncatedTo(ChronoUnit.MILLIS)));
+                now));
     PersistedOperatorState updated =
         stored
             .withDisruption(state -> IneffectiveRestarts.track(state, context))

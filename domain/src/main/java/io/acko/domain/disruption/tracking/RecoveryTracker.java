@@ -10,6 +10,7 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.StableClusterSnapshot;
 import io.acko.domain.status.StorageSnapshot;
 import java.util.Collections;
@@ -80,7 +81,11 @@ final class RecoveryTracker {
 
   private static boolean lacksRecords(
       FormedCluster cluster, SafetyContext context, StableClusterSnapshot snapshot) {
-    RecordHolders holders = new RecordHolders(context, snapshot);
+    PersistedOperatorState assumed =
+        context.operatorState().withDisruption(state -> state.withHolders(snapshot));
+    RecordHolders holders =
+        RecordHolders.latest(SafetyContext.of(context.observed(), assumed, context.now()))
+            .orElseThrow();
     return cluster.isFullyObserved()
         && holders.storedReplicas().keySet().stream()
             .anyMatch(name -> holders.couldHoldAllCopies(holders.without(cluster.pods()), name));

@@ -180,6 +180,7 @@ public final class DisruptionPlanner {
       return blockers;
     }
     return blockers.stream()
+        .filter(one -> one.check() != SafetyCheck.LAST_COPY_KEPT)
         .filter(one -> one.check() != SafetyCheck.LOSSES_BELOW_REPLICATION_FACTOR)
         .toList();
   }

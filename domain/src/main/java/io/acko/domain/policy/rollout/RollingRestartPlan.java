@@ -7,6 +7,7 @@ import io.acko.domain.disruption.facts.NodeFailureTolerance;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
 import io.acko.domain.disruption.facts.PodFacts;
 import io.acko.domain.disruption.facts.RefillRequest;
+import io.acko.domain.disruption.facts.ReplacementLoss;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -88,7 +89,8 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
    * Returns the first pod to repair, in this order:
    *
    * <ol>
-   *   <li>a pod whose server is down;
+   *   <li>a pod whose server is down. A pod that must keep its last copies comes after the other
+   *       such pods, because it may be waiting for their return;
    *   <li>a pod whose server does not serve;
    *   <li>a pod that has formed a separate cluster;
    *   <li>a pod whose local volume is lost;
@@ -98,7 +100,10 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
    * </ol>
    */
   Optional<ObservedPod> nextRepair() {
-    return first(pod -> pod.server().isKnownToBeDown())
+    return first(
+            pod ->
+                pod.server().isKnownToBeDown() && ReplacementLoss.of(safety, pod.name()).isEmpty())
+        .or(() -> first(pod -> pod.server().isKnownToBeDown()))
         .or(() -> first(pod -> !pod.server().isServing()))
         .or(() -> first(this::isIsolated))
         .or(() -> LostLocalPvcs.firstBlockedPod(observed))

@@ -8,6 +8,7 @@ import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.EphemeralStorage;
 import io.acko.domain.disruption.facts.FormedCluster;
 import io.acko.domain.disruption.facts.OrphanNodes;
+import io.acko.domain.disruption.facts.ReplacementLoss;
 import io.acko.domain.disruption.facts.StalledMigrations;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
@@ -273,9 +274,13 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
     return DisruptionRequest.repair(orphan.name(), RestartReason.CONFIG_CHANGED);
   }
 
-  /** Returns whether the pod has records on an emptyDir volume, which a new pod would lose. */
+  /**
+   * Returns whether a new pod would lose the records on an emptyDir volume, or the last copy of any
+   * record.
+   */
   private static boolean mustKeepRunning(ReconcileContext context, ObservedPod orphan) {
-    return !EphemeralStorage.volumesAtRisk(context.safety(), orphan.name()).isEmpty();
+    return !EphemeralStorage.volumesAtRisk(context.safety(), orphan.name()).isEmpty()
+        || ReplacementLoss.of(context.safety(), orphan.name()).isPresent();
   }
 
   private static PolicyResult repairOrphan(

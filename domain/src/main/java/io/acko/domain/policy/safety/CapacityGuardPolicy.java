@@ -124,8 +124,7 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
    */
   private static boolean podsMayNeedSpec(ReconcileContext context) {
     ClusterSpec earlier = inEffect(context);
-    if (context.resource().hasStoppedForHibernation()
-        || RoomReduction.isChangingFactors(context, earlier)) {
+    if (context.resource().hasStoppedForHibernation() || RoomReduction.isChangingFactors(context)) {
       return true;
     }
     return NodeMemory.limitIn(context.spec()) != NodeMemory.limitIn(earlier)

@@ -6,6 +6,7 @@ import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.FailedSafetyCheck;
 import io.acko.domain.disruption.checks.SafetyResult;
 import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.FullNodes;
 import io.acko.domain.disruption.facts.OrphanNodes;
 import io.acko.domain.disruption.facts.StalledMigrations;
@@ -111,17 +112,18 @@ public final class RoomReduction {
   private static boolean mayNeedSpec(ReconcileContext context, ClusterSpec earlier) {
     return context.spec().size() > earlier.size()
         || !FullNodes.of(context.safety()).isEmpty()
-        || isChangingFactors(context, earlier)
+        || isChangingFactors(context)
         || StalledMigrations.isStalled(context.observed())
         || context.safety().members().stream().anyMatch(pod -> podMayNeedSpec(context, pod));
   }
 
   /**
    * Returns whether some nodes already have a new replication factor, for example because the
-   * operator crashed halfway. The other nodes must then get it too.
+   * operator crashed halfway. The other nodes must then get it too. A node that keeps its factor
+   * while the accepted spec postpones a lower one has no new factor.
    */
-  static boolean isChangingFactors(ReconcileContext context, ClusterSpec earlier) {
-    ReplicationFactors accepted = ReplicationFactors.of(earlier);
+  static boolean isChangingFactors(ReconcileContext context) {
+    ReplicationFactors accepted = DeferredFactors.inEffect(context.withLastValidSpec().safety());
     return context.safety().nodes().stream()
         .anyMatch(node -> ReplicationFactors.of(node).map(accepted::differFrom).is(true));
   }

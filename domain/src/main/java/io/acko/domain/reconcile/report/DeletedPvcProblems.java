@@ -1,11 +1,13 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.facts.RecordHolders;
+import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ShellWord;
-import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.status.Problem;
@@ -36,11 +38,10 @@ final class DeletedPvcProblems {
     if (deleted.isEmpty()) {
       return List.of();
     }
-    // The lowest replication factor of any namespace, but at most the number of pods.
-    int replicas =
-        ReplicationFactors.of(observed.spec()).byNamespace().values().stream()
-            .reduce(observed.pods().size(), Math::min);
-    boolean coversAllCopies = deleted.stream().map(Pvc::pod).distinct().count() >= replicas;
+    SafetyContext context = SafetyContext.of(observed, input.operatorState(), input.now());
+    boolean coversAllCopies =
+        !RecordHolders.haveCopiesElsewhere(
+            context, deleted.stream().map(Pvc::pod).distinct().toList());
     return deleted.stream()
         .map(
             pvc ->
@@ -50,8 +51,16 @@ final class DeletedPvcProblems {
                     pvc.object().ref().name(),
                     "PVC %s is being deleted, and its data is lost when pod %s is deleted"
                         .formatted(pvc.object().ref().name(), pvc.pod()),
-                    replicas > 1 ? replace(observed, deleted) : retain(observed, pvc)))
+                    holdsAllCopies(context, pvc)
+                        ? retain(observed, pvc)
+                        : replace(observed, deleted)))
         .toList();
+  }
+
+  /** Returns whether the pod of this PVC alone could hold all copies of a record. */
+  private static boolean holdsAllCopies(SafetyContext context, Pvc pvc) {
+    return ServerConfig.namespaceNames(context.spec()).stream()
+        .anyMatch(name -> RecordHolders.couldHoldAllCopies(context, List.of(pvc.pod()), name));
   }
 
   /**

@@ -128,10 +128,7 @@ final class RefillEvents {
   /** A pod that has lost its storage needs no refill, whatever the reason of its restart was. */
   private static boolean startsEmpty(PodRestart restart, ObservedCluster observed) {
     SafetyContext context = SafetyContext.of(observed, observed.storedState(), restart.at());
-    return context
-        .lastStable()
-        .filter(stable -> new RecordHolders(context, stable).startsEmpty(restart.pod()))
-        .isPresent();
+    return RecordHolders.startsEmpty(context, restart.pod());
   }
 
   private static ClusterEvent kept(String pod, Uid uid, String why) {

@@ -9,6 +9,7 @@ import io.acko.domain.api.PersistedKey;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
@@ -81,6 +82,21 @@ public record NamespaceStorage(
             .anyMatch(volume -> isLocal(volume.source(), spec.storage()));
     return new NamespaceStorage(
         namespace.labelText(), files, fileSize, startsEmpty, deletedOnRestart);
+  }
+
+  /**
+   * Returns whether a pod has another volume or directory than the spec at the path of a data file
+   * that the spec stores on a PVC.
+   */
+  public static boolean isOnOtherVolumes(
+      ObservedPod pod, ClusterSpec spec, Rack rack, ObjectNames names) {
+    return ServerConfig.of(spec, rack).namespaces(names, spec).stream()
+        .flatMap(NamespaceStorage::paths)
+        .anyMatch(
+            path -> {
+              StorageLocation specified = StorageLocation.of(path, spec.storageOf(rack));
+              return specified.isOnPvc() && specified.isReplacedIn(pod, path);
+            });
   }
 
   /** Returns the paths that the {@link #files} have in the server container of a rack. */

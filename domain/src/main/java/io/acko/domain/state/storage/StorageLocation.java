@@ -66,6 +66,15 @@ public record StorageLocation(Medium medium, String volume, String path) {
 
   /** Returns whether a path in a pod's server container leads to this location. */
   boolean isUsedBy(ObservedPod pod, String containerPath) {
+    return mountedIn(pod, containerPath).equals(Optional.of(this));
+  }
+
+  /** Returns whether a mount of the pod's server container leads the path to another location. */
+  boolean isReplacedIn(ObservedPod pod, String containerPath) {
+    return mountedIn(pod, containerPath).filter(other -> !other.equals(this)).isPresent();
+  }
+
+  private Optional<StorageLocation> mountedIn(ObservedPod pod, String containerPath) {
     return pod.revision().serverMounts().stream()
         .filter(mount -> Volume.containsPath(mount.path().replaceAll("/+$", ""), containerPath))
         .max(Comparator.comparingInt(mount -> mount.path().length()))
@@ -74,8 +83,9 @@ public record StorageLocation(Medium medium, String volume, String path) {
                 new StorageLocation(
                     medium,
                     mount.volume(),
-                    mount.subPath() + "/" + (containerPath + "/").substring(mount.path().length())))
-        .equals(Optional.of(this));
+                    mount.subPath()
+                        + "/"
+                        + (containerPath + "/").substring(mount.path().length())));
   }
 
   public boolean isOnPvc() {

@@ -611,7 +611,7 @@ public final class PendingPods {
   public static String offerToDelete(String pod) {
     return LastResort.offer(
         "if the pod stays unready, kubectl delete pod " + pod + " unblocks the change",
-        "this loses the records that only this pod holds outside a PVC");
+        "this loses the records that only this pod holds outside a PVC, or in a data file that the spec no longer uses");
   }
 
   /** Returns the last resort for a pod that cannot be scheduled. */

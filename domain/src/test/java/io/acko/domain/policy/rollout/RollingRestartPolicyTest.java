@@ -511,7 +511,7 @@ class RollingRestartPolicyTest {
   }
 
   @Test
-  void recreatesCrashedPodWithEphemeralStorageAfterDataIsReplicated() {
+  void recreatesCrashedPodWithEphemeralStorageIfTheOthersHaveItsRecords() {
     TestCluster cluster =
         TestCluster.stable(
             with(
@@ -522,10 +522,8 @@ class RollingRestartPolicyTest {
     cluster.pod("demo-0-1").down("CrashLoopBackOff");
     cluster.joined("A1").withSpec(TestCluster.changed(cluster.spec()));
     cluster.pod("demo-0-0").responses().set("statistics/migrate_partitions_remaining", "90");
-    takenWithin(cluster, Duration.ofMinutes(1));
-    assertThat(cluster.operatorState().journal().current()).isEmpty();
 
-    assertThat(firstStep(cluster.joined("A1")).target().name()).isEqualTo("demo-0-1");
+    assertThat(firstStep(cluster).target().name()).isEqualTo("demo-0-1");
   }
 
   @Test
@@ -723,7 +721,10 @@ class RollingRestartPolicyTest {
     cluster.withSpec(TestCluster.changed(cluster.spec()));
     assertThat(takenWithin(cluster, Duration.ofMinutes(1))).containsExactly("demo-1-3");
     cluster.addPod("demo-1-3", 1, "0").server(ServerContainerState.ABSENT);
-    cluster.pod("demo-1-0").down("CrashLoopBackOff");
+    cluster
+        .pod("demo-1-0")
+        .down("CrashLoopBackOff")
+        .mounts(new ObservedPod.Mount("/opt/aerospike/data", "data", ""));
     cluster.joined("5EEE");
     assertThat(firstStep(cluster).target().name()).isEqualTo("demo-1-0");
     cluster.addPod("demo-1-0", 1, "0");
