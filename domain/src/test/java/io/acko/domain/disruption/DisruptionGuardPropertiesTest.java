@@ -206,6 +206,7 @@ class DisruptionGuardPropertiesTest {
             SafetyCheck.RESTART_EFFECTIVE,
             SafetyCheck.TARGET_READY,
             SafetyCheck.TARGET_UNHEALTHY,
+            SafetyCheck.LAST_COPY_KEPT,
             SafetyCheck.DATA_PERSISTED,
             SafetyCheck.METADATA_PERSISTED,
             SafetyCheck.MIN_TWO_NODES,

@@ -315,12 +315,14 @@ final class NamespaceHealthChecks {
   static List<String> checkEnoughNodes(SafetyContext context) {
     int remaining =
         context.topology().pods().size() - context.targets().size() - context.ignored().size();
-    // The factor of the spec counts. The nodes may get a lower factor only during or after the
-    // scale-down, so their present factor must not block it.
+    // If the spec lowers a factor, the nodes may get it only during or after the scale-down. Their
+    // present factor must then not block the scale-down.
     List<String> failures = new ArrayList<>();
     for (var factor : ReplicationFactors.of(context.spec()).byNamespace().entrySet()) {
       String name = factor.getKey();
-      if (factor.getValue() > remaining && NamespaceFacts.names(context).contains(name)) {
+      if (factor.getValue() > remaining
+          && NamespaceFacts.values(context, name, ObservedNamespace::configuredReplicationFactor)
+              .anyMatch(replicas -> replicas > remaining)) {
         failures.add(
             "namespace "
                 + name
