@@ -103,6 +103,9 @@
                 <class>io.acko.domain.disruption.facts.MinClusterSize*</class>
                 <class>io.acko.domain.disruption.facts.RecordHolders*</class>
                 <class>io.acko.domain.disruption.facts.RequiredMembers*</class>
+                <class>io.acko.domain.disruption.facts.ServerFate*</class>
+                <class>io.acko.domain.disruption.tracking.DataLossDetector*</class>
+                <class>io.acko.domain.disruption.tracking.RecoveryTracker*</class>
                 <class>io.acko.domain.failure.*</class>
                 <class>io.acko.domain.observation.PodAdmission*</class>
                 <class>io.acko.domain.policy.preflight.SuccessorCheck*</class>
@@ -111,12 +114,16 @@
               </targetClasses>
               <targetTests>
                 <test>io.acko.domain.breaker.*</test>
+                <test>io.acko.domain.disruption.DataLossDetectorTest</test>
                 <test>io.acko.domain.disruption.DataLossOverrideTest</test>
+                <test>io.acko.domain.disruption.LostHistoryTest</test>
                 <test>io.acko.domain.disruption.MinClusterSizeTest</test>
                 <test>io.acko.domain.disruption.MissingDataFilesTest</test>
                 <test>io.acko.domain.disruption.RecordHoldersTest</test>
                 <test>io.acko.domain.disruption.RecordSurvivalTest</test>
+                <test>io.acko.domain.disruption.RecoveryTrackerTest</test>
                 <test>io.acko.domain.disruption.RequiredMembersTest</test>
+                <test>io.acko.domain.disruption.ServerFateTest</test>
                 <test>io.acko.domain.failure.*</test>
                 <test>io.acko.domain.observation.PodAdmissionTest</test>
                 <test>io.acko.domain.policy.preflight.SuccessorCheckTest</test>

@@ -17,6 +17,7 @@ import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.KubernetesNodeAddresses;
+import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
@@ -724,6 +725,25 @@ public final class TestCluster {
   public TestCluster withUnwatched(UnwatchedResources found) {
     withUnwatched = found;
     return this;
+  }
+
+  /** Sets what the operator reads about these Kubernetes nodes. It reads no other node. */
+  public TestCluster withNodeState(KubernetesNodeHealth.State state, String... nodes) {
+    TreeMap<String, Reading<KubernetesNodeHealth>> health = new TreeMap<>();
+    for (String node : nodes) {
+      health.put(
+          node,
+          new Reading.Known<>(new KubernetesNodeHealth(node, state, Optional.of(now), false)));
+    }
+    return withUnwatched(
+        new UnwatchedResources(
+            new TreeMap<>(),
+            new Reading.Unknown<>("not queried"),
+            new TreeMap<>(),
+            Map.of(),
+            new Reading.Unknown<>("not queried"),
+            health,
+            new TreeMap<>()));
   }
 
   /** Sets the schedulable Kubernetes nodes and the nodes that can access each volume. */

@@ -29,6 +29,8 @@ import java.util.function.Consumer;
  * @param operatorNamespace where the operator runs; unknown to the CLI
  * @param evictedPods the database pods that the watch has seen being evicted; they may no longer
  *     exist
+ * @param forceDeletedPods the database pods that the watch has seen being deleted without a grace
+ *     period while their server ran
  * @param successors whether the replacements of running pods could start; present only in a
  *     reconcile that is about to restart those pods
  */
@@ -44,6 +46,7 @@ public record KubernetesState(
     List<BackupResource> backups,
     Optional<String> operatorNamespace,
     Set<Uid> evictedPods,
+    Set<Uid> forceDeletedPods,
     Optional<SuccessorFacts> successors) {
 
   public KubernetesState {
@@ -104,6 +107,10 @@ public record KubernetesState(
     return with(copy -> copy.evictedPods = Set.copyOf(uids));
   }
 
+  KubernetesState withForceDeletedPods(Set<Uid> uids) {
+    return with(copy -> copy.forceDeletedPods = Set.copyOf(uids));
+  }
+
   KubernetesState withSuccessors(SuccessorFacts facts) {
     return with(copy -> copy.successors = Optional.of(facts));
   }
@@ -126,6 +133,7 @@ public record KubernetesState(
     private List<BackupResource> backups = backups();
     private Optional<String> operatorNamespace = operatorNamespace();
     private Set<Uid> evictedPods = evictedPods();
+    private Set<Uid> forceDeletedPods = forceDeletedPods();
     private Optional<SuccessorFacts> successors = successors();
 
     KubernetesState build() {
@@ -141,6 +149,7 @@ public record KubernetesState(
           backups,
           operatorNamespace,
           evictedPods,
+          forceDeletedPods,
           successors);
     }
   }

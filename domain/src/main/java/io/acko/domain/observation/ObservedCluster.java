@@ -47,6 +47,7 @@ public record ObservedCluster(
             /* backups= */ List.of(),
             /* operatorNamespace= */ Optional.empty(),
             /* evictedPods= */ Set.of(),
+            /* forceDeletedPods= */ Set.of(),
             /* successors= */ Optional.empty()),
         AerospikeState.NOT_QUERIED);
   }
@@ -208,9 +209,29 @@ public record ObservedCluster(
     return with(kubernetes.withHosts(addresses));
   }
 
-  /** Adds the unwatched resources. Those that were found also become part of {@link #objects}. */
+  /**
+   * Adds the unwatched resources. Those that were found also become part of {@link #objects}.
+   *
+   * <p>This is also where each pod is combined with its Node. When a Kubernetes node fails, the
+   * status of a pod that was already unready does not change, so only the Node shows that the state
+   * of the server is unknown.
+   */
   public ObservedCluster withUnwatched(UnwatchedResources read) {
-    return with(kubernetes.withUnwatched(read));
+    ObservedCluster complete = with(kubernetes.withUnwatched(read));
+    List<ObservedPod> pods =
+        pods().stream().map(pod -> complete.isOnLostNode(pod) ? pod.onLostNode() : pod).toList();
+    return with(complete.kubernetes.withPods(pods));
+  }
+
+  /**
+   * Returns whether no kubelet reports on this pod, because its Kubernetes node is unreachable or
+   * deleted. If the operator may not read Nodes, only the pod's own status can show that.
+   */
+  public boolean isOnLostNode(ObservedPod pod) {
+    return pod.server() == ServerContainerState.UNKNOWN
+        || NodeOutage.of(this, pod)
+            .filter(outage -> pod.nodeName().isPresent() && outage.node().isLost())
+            .isPresent();
   }
 
   /**
@@ -281,6 +302,11 @@ public record ObservedCluster(
   /** Adds the database pods that the watch has seen being evicted. */
   public ObservedCluster withEvictedPods(Set<Uid> uids) {
     return with(kubernetes.withEvictedPods(uids));
+  }
+
+  /** Adds the database pods that the watch has seen being deleted without a grace period. */
+  public ObservedCluster withForceDeletedPods(Set<Uid> uids) {
+    return with(kubernetes.withForceDeletedPods(uids));
   }
 
   /** Returns whether the pod with this UID has left, or is leaving, by an allowed eviction. */

@@ -289,11 +289,30 @@ public record ObservedPod(
     if (!isServerStarted() || server() == ServerContainerState.READY || server() == state) {
       return this;
     }
+    return withServer(state, containers.containerRunId());
+  }
+
+  /**
+   * Returns a copy for a Kubernetes node whose kubelet no longer reports. The pod's status is then
+   * outdated: a running server may have died, and the kubelet may have restarted a server that had
+   * ended. In the second case, the current run of the container is unknown too. A server that has
+   * never started stays ABSENT, because the pod is then known not to have been a member.
+   */
+  ObservedPod onLostNode() {
+    return switch (server()) {
+      case ABSENT, UNKNOWN -> this;
+      case ENDED -> withServer(ServerContainerState.UNKNOWN, Optional.empty());
+      case RUNNING, JOINING, READY ->
+          withServer(ServerContainerState.UNKNOWN, containers.containerRunId());
+    };
+  }
+
+  private ObservedPod withServer(ServerContainerState state, Optional<String> containerRunId) {
     Containers updated =
         new Containers(
             state,
             containers.problem(),
-            containers.containerRunId(),
+            containerRunId,
             containers.appliedSettings(),
             containers.reportedMissingData());
     return new ObservedPod(

@@ -2,7 +2,8 @@ package io.acko.domain.observation;
 
 /**
  * The state of a pod's Aerospike container, as the kubelet last reported it. Unlike pod readiness,
- * it does not depend on sidecars.
+ * it does not depend on sidecars. If the pod's Node shows that this report is outdated, {@link
+ * ObservedCluster#withUnwatched} changes the state to {@link #UNKNOWN}.
  */
 public enum ServerContainerState {
   /**

@@ -8,12 +8,14 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.status.DisruptionState;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The resources without an informer that a reconcile must read directly.
@@ -88,13 +90,13 @@ public record UnwatchedResourceQuery(
    *   <li>the Prometheus objects of the desired and the last applied spec,
    *   <li>the addresses of Kubernetes nodes, if the pods advertise them,
    *   <li>the Kubernetes nodes that could run a pod, if that pod may have lost a local volume,
-   *   <li>the health of the Kubernetes nodes of unready pods, even if the cluster is paused or
-   *       being deleted.
+   *   <li>the health of the Kubernetes nodes of unready pods and of members that have vanished,
+   *       even if the cluster is paused or being deleted.
    * </ul>
    */
   public static UnwatchedResourceQuery of(ObservedCluster cluster) {
     ClusterResource resource = cluster.resource();
-    TreeSet<String> nodes = new TreeSet<>();
+    TreeSet<String> nodes = new TreeSet<>(nodesOfVanishedPods(cluster));
     TreeSet<String> volumes = new TreeSet<>();
     for (ObservedPod pod : cluster.pods()) {
       pod.nodeName().filter(_ -> NodeOutage.mayAffect(pod)).ifPresent(nodes::add);
@@ -129,6 +131,19 @@ public record UnwatchedResourceQuery(
         List.of(),
         nodeAddresses || needsZones(cluster),
         nodes);
+  }
+
+  /** If a pod has vanished unobserved, its former Node may show that the machine has failed. */
+  private static List<String> nodesOfVanishedPods(ObservedCluster cluster) {
+    DisruptionState history = cluster.storedState().disruption();
+    List<Uid> present = cluster.pods().stream().map(ObservedPod::uid).toList();
+    return Stream.concat(history.lastStable().stream(), history.holders().stream())
+        .flatMap(
+            snapshot ->
+                snapshot.pods().entrySet().stream()
+                    .filter(pod -> !present.contains(pod.getValue()))
+                    .flatMap(pod -> snapshot.stops().nodeOf(pod.getKey()).stream()))
+        .toList();
   }
 
   private static boolean advertisesNodeAddress(ClusterSpec spec) {

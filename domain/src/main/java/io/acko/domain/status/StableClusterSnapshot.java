@@ -17,18 +17,30 @@ import java.util.TreeMap;
  * @param storage where the records were
  * @param sources the pods that each have the only copy of some records, until the pods that have
  *     joined them have received these records. Empty for a stable cluster
+ * @param stops how the servers of these pods have stopped since
  */
 public record StableClusterSnapshot(
     String clusterKey,
     SortedMap<String, Uid> pods,
     Instant since,
     StorageSnapshot storage,
-    List<String> sources) {
+    List<String> sources,
+    StopEvidence stops) {
   /**
    * The cluster key of a snapshot that the operator has reconstructed, because the status had no
    * history. No cluster has this key.
    */
   public static final String NEVER_OBSERVED = "unknown";
+
+  /** Creates a snapshot in which no stop is recorded yet. */
+  public StableClusterSnapshot(
+      String clusterKey,
+      SortedMap<String, Uid> pods,
+      Instant since,
+      StorageSnapshot storage,
+      List<String> sources) {
+    this(clusterKey, pods, since, storage, sources, StopEvidence.NONE);
+  }
 
   /** Creates a snapshot without sources. */
   public StableClusterSnapshot(
@@ -42,7 +54,11 @@ public record StableClusterSnapshot(
   }
 
   public StableClusterSnapshot withStorage(StorageSnapshot other) {
-    return new StableClusterSnapshot(clusterKey, pods, since, other, sources);
+    return new StableClusterSnapshot(clusterKey, pods, since, other, sources, stops);
+  }
+
+  public StableClusterSnapshot withStops(StopEvidence other) {
+    return new StableClusterSnapshot(clusterKey, pods, since, storage, sources, other);
   }
 
   public StableClusterSnapshot {
@@ -78,7 +94,8 @@ public record StableClusterSnapshot(
             storage.replicas(),
             union(joined.storage.containers(), storage.containers()),
             union(joined.storage.pvcs(), storage.pvcs())),
-        sources);
+        sources,
+        stops);
   }
 
   /**
@@ -95,7 +112,7 @@ public record StableClusterSnapshot(
     pvcs.keySet().removeIf(pvc -> holders.stream().noneMatch(pod -> pvc.endsWith("-" + pod)));
     StorageSnapshot copied =
         new StorageSnapshot(union(storage.replicas(), joined.storage.replicas()), containers, pvcs);
-    return new StableClusterSnapshot(clusterKey, kept, joined.since, copied, holders)
+    return new StableClusterSnapshot(clusterKey, kept, joined.since, copied, holders, stops)
         .withMembersOf(joined);
   }
 

@@ -430,14 +430,7 @@ public record RecordHolders(SafetyContext context, StableClusterSnapshot snapsho
    * count as stopped.
    */
   public boolean hasStopped(String name) {
-    Optional<ObservedPod> running = samePod(name).filter(pod -> !pod.server().isKnownToBeDown());
-    if (running.isEmpty()) {
-      // Without a StatefulSet, pods that are still running are not observed.
-      return !context.topology().statefulSets().isEmpty();
-    }
-    Optional<String> before = Optional.ofNullable(snapshot.storage().containers().get(name));
-    Optional<String> now = running.get().containers().containerRunId();
-    return now.isPresent() && before.isPresent() && !now.equals(before);
+    return ServerFate.of(context, snapshot, name).hasStopped();
   }
 
   private Optional<ObservedPod> samePod(String name) {

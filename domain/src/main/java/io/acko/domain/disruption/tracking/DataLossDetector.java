@@ -7,10 +7,9 @@ import io.acko.domain.disruption.facts.FormedCluster;
 import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.facts.ServerFate;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedNamespace;
-import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.status.DisruptionState;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Detects that records may have been lost, which Community Edition does not report.
@@ -325,13 +325,7 @@ public final class DataLossDetector {
     SafetyContext context = holders.context();
     StableClusterSnapshot snapshot = holders.snapshot();
     List<String> stopped = holders.pods().stream().filter(holders::hasStopped).toList();
-    List<String> killed =
-        stopped.stream()
-            .flatMap(name -> context.pod(name).stream())
-            .filter(pod -> pod.uid().equals(snapshot.pods().get(pod.name())))
-            .filter(pod -> !pod.terminating() || pod.server() == ServerContainerState.UNKNOWN)
-            .map(ObservedPod::name)
-            .toList();
+    List<String> killed = killed(holders);
     boolean allStopped = stopped.size() == snapshot.pods().size();
     SortedMap<String, List<String>> affected = new TreeMap<>();
     for (String name : snapshot.storage().replicas().keySet()) {
@@ -351,6 +345,34 @@ public final class DataLossDetector {
     }
     affected.keySet().removeAll(context.dataLossOverride().caches());
     return lossOf(affected, time, PossibleDataLoss.Kind.RECENT_WRITES);
+  }
+
+  /**
+   * Returns the holders whose servers were killed; empty if none is known to be.
+   *
+   * <p>A server on a lost Kubernetes node may still run, so it raises no alarm by itself. But if
+   * another server was killed, the lost server may have the only copy of that server's last writes.
+   * It therefore counts once a cluster has formed without it. The report cannot wait for certainty,
+   * because the operator forgets both failures when that cluster has recovered.
+   */
+  private static List<String> killed(RecordHolders holders) {
+    SafetyContext context = holders.context();
+    List<FormedCluster> clusters =
+        FormedCluster.allOf(context.observed()).stream()
+            .filter(FormedCluster::isFullyObserved)
+            .toList();
+    List<String> killed = new ArrayList<>();
+    List<String> leftOut = new ArrayList<>();
+    for (String pod : holders.pods()) {
+      ServerFate fate = ServerFate.of(context, holders.snapshot(), pod);
+      if (fate == ServerFate.KILLED) {
+        killed.add(pod);
+      } else if (fate == ServerFate.UNKNOWN
+          && clusters.stream().anyMatch(cluster -> !cluster.pods().contains(pod))) {
+        leftOut.add(pod);
+      }
+    }
+    return killed.isEmpty() ? List.of() : Stream.concat(killed.stream(), leftOut.stream()).toList();
   }
 
   /** Returns one loss for the affected pods of each namespace; empty if no namespace is listed. */

@@ -7,6 +7,7 @@ import io.acko.domain.disruption.checks.NodeLossChecks;
 import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.facts.MissingDataFiles;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.facts.ServerFate;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.Uid;
@@ -47,6 +48,7 @@ public final class DisruptionStateTracker {
             .withJournal(_ -> context.operatorState().journal())
             .withDisruption(state -> IncompleteReplicas.track(state, context))
             .withDisruption(state -> trackMembership(state, context))
+            .withDisruption(state -> state.withSnapshots(one -> ServerFate.track(context, one)))
             .withDisruption(state -> expireRollback(state, context));
     return updated
         .withPossibleDataLoss(DataLossDetector.track(context, updated.disruption()))

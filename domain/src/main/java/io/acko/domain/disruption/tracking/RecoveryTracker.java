@@ -5,7 +5,6 @@ import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RequiredMembers;
 import io.acko.domain.disruption.facts.SafetyContext;
-import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ObjectKind;
@@ -194,23 +193,15 @@ final class RecoveryTracker {
         .filter(
             pod ->
                 (countsMore && !pod.isServerStarted())
-                    || (ranOnLostNode(context, pod)
+                    || (ranOnLostNode(pod)
                         ? !hasRecoveredWithout(holders, pod)
                         : allStopped && pod.terminating() && !pod.server().isKnownToBeDown()))
         .map(ObservedPod::name);
   }
 
-  /**
-   * A server that ran when its Kubernetes node became unreachable may have joined just before. If
-   * the pod was not ready yet, its status does not change, and only the Node shows the failure.
-   */
-  private static boolean ranOnLostNode(SafetyContext context, ObservedPod pod) {
-    boolean isLost =
-        pod.server() == ServerContainerState.UNKNOWN
-            || (NodeOutage.of(context.observed(), pod).isPresent()
-                && context.node(pod.name()).known().isEmpty());
-    return isLost
-        && !pod.server().isKnownToBeDown()
+  /** A server that ran when its Kubernetes node became unreachable may have joined just before. */
+  private static boolean ranOnLostNode(ObservedPod pod) {
+    return pod.server() == ServerContainerState.UNKNOWN
         && pod.containers().containerRunId().isPresent();
   }
 

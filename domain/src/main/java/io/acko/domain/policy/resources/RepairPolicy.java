@@ -7,7 +7,6 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -217,10 +216,13 @@ public final class RepairPolicy {
                   .filter(problem -> set.pods().contains(problem.subject()))
                   .noneMatch(Problem::needsPerson);
     }
+    if (context.observed().isOnLostNode(pod.get())) {
+      // No kubelet starts this pod, or finishes its termination.
+      return false;
+    }
     if (pod.get().terminating()) {
-      // A terminating pod will be replaced. The exception is a pod on a lost Kubernetes node, which
-      // never finishes terminating.
-      return pod.get().server() != ServerContainerState.UNKNOWN;
+      // A terminating pod will be replaced.
+      return true;
     }
     return !pod.get().isServerStarted()
         && pod.get().problem().isEmpty()

@@ -1,6 +1,5 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
@@ -143,8 +142,7 @@ final class MemberTracker {
     return observed
         .pod(name)
         .filter(pod -> pod.uid().equals(uid))
-        .flatMap(pod -> NodeOutage.of(observed, pod))
-        .filter(outage -> outage.node().isLost())
+        .filter(observed::isOnLostNode)
         .isPresent();
   }
 

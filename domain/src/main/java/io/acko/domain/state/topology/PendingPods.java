@@ -379,7 +379,7 @@ public final class PendingPods {
   private String step(RackStatefulSet set, ObservedPod pod) {
     String node = pod.nodeName().orElse("");
     if (pod.terminating()) {
-      return pod.server() == ServerContainerState.UNKNOWN
+      return observed.isOnLostNode(pod)
           ? "is terminating on the unreachable Kubernetes node " + node
           : "is terminating";
     }

@@ -10,6 +10,7 @@ import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.WriteStep;
@@ -271,6 +272,12 @@ class RepairPolicyTest {
         proceeds(
             "one is terminating on a lost node",
             () -> restored(OLD, pod -> pod.terminating().server(ServerContainerState.UNKNOWN))),
+        proceeds(
+            "one was unready when its node was lost, and is terminating",
+            () -> onLostNode(ServerContainerState.RUNNING)),
+        proceeds(
+            "one had not started when its node was lost, and is terminating",
+            () -> onLostNode(ServerContainerState.ABSENT)),
         waits(
             "one is missing, and an earlier one is stuck",
             () -> unready(restored(OLD), "demo-0-0").without(POD).later(tooLong)),
@@ -301,6 +308,11 @@ class RepairPolicyTest {
   void aFailedSpecWaitsWhileRestoredPodsCanStillStart(
       String name, Supplier<TestCluster> cluster, boolean expected) {
     assertThat(waits(cluster.get())).isEqualTo(expected);
+  }
+
+  private static TestCluster onLostNode(ServerContainerState lastReported) {
+    return restored(OLD, pod -> pod.on("c").terminating().server(lastReported))
+        .withNodeState(KubernetesNodeHealth.State.UNREACHABLE, "c");
   }
 
   private static Arguments restores(String name, Supplier<TestCluster> cluster, String... steps) {

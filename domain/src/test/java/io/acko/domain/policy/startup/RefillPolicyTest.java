@@ -10,6 +10,7 @@ import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
+import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.ServerContainerState;
@@ -86,6 +87,15 @@ class RefillPolicyTest {
 
     assertThat(commands()).isEmpty();
     assertThat(refill().stage()).isEqualTo(Refill.Stage.PENDING);
+  }
+
+  @Test
+  void abandonsWhenAnUnreadyPeerLosesItsNode() {
+    restart();
+    cluster.pod(PEER).on("c").server(ServerContainerState.RUNNING);
+    cluster.withNodeState(KubernetesNodeHealth.State.UNREACHABLE, "c").reconcile();
+
+    assertThat(refill().cause()).contains("does not know whether " + PEER + " still runs");
   }
 
   @Test

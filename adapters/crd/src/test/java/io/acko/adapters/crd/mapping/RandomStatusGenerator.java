@@ -50,6 +50,7 @@ import io.acko.domain.status.RefillPlan;
 import io.acko.domain.status.RestartReason;
 import io.acko.domain.status.ScaleDownRollback;
 import io.acko.domain.status.StableClusterSnapshot;
+import io.acko.domain.status.StopEvidence;
 import io.acko.domain.status.StorageSnapshot;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -219,7 +220,13 @@ final class RandomStatusGenerator {
   }
 
   private StableClusterSnapshot snapshot() {
-    return new StableClusterSnapshot(text(), uids(), time(), storage(), some(this::text).toList());
+    return new StableClusterSnapshot(
+        text(),
+        uids(),
+        time(),
+        storage(),
+        some(this::text).toList(),
+        new StopEvidence(some(this::text).toList(), new TreeMap<>(Map.of(text(), text()))));
   }
 
   private StorageSnapshot storage() {

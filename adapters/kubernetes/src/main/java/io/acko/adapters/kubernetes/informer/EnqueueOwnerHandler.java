@@ -48,8 +48,8 @@ final class EnqueueOwnerHandler implements ResourceEventHandler<HasMetadata> {
       conversions.forget(old.getUid());
     }
     NamespaceInformers.describeUnreadable(after).ifPresent(LOG::warn);
-    if (after instanceof Pod pod) {
-      caches.evictions().observe(pod);
+    if (before instanceof Pod earlier && after instanceof Pod pod) {
+      caches.deletions().observe(earlier, pod);
     }
     // A changed owner or label can move the object to another cluster. Enqueue both clusters.
     Optional<ClusterKey> left = clusterOf(before);

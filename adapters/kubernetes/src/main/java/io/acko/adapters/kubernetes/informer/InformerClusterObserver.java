@@ -91,7 +91,8 @@ public final class InformerClusterObserver implements ClusterObserver {
                 .toList())
         .withBackups(caches.backupsOf(resource.key()).map(conversions::backup).toList())
         .withUnserved(caches.unserved())
-        .withEvictedPods(caches.evictions().membersOf(resource.status()))
+        .withEvictedPods(caches.deletions().evictedMembersOf(resource.status()))
+        .withForceDeletedPods(caches.deletions().forceDeletedMembersOf(resource.status()))
         .withHosts(nodeAddresses.nodeAddresses(pods));
   }
 

@@ -55,7 +55,7 @@ final class NamespaceInformers {
   private static final String UNREADABLE = "unreadable";
   private static final Logger LOG = LoggerFactory.getLogger(NamespaceInformers.class);
 
-  private final RecentEvictions evictions = new RecentEvictions();
+  private final RecentDeletions deletions = new RecentDeletions();
   private final Map<ObjectKind, SharedIndexInformer<? extends HasMetadata>> informers;
   private final SharedIndexInformer<GenericKubernetesResource> clusters;
   private final SharedIndexInformer<StatefulSet> statefulSets;
@@ -471,7 +471,7 @@ final class NamespaceInformers {
     return pods.getIndexer().byIndex(BY_OWNER, owner.text()).stream();
   }
 
-  RecentEvictions evictions() {
-    return evictions;
+  RecentDeletions deletions() {
+    return deletions;
   }
 }

@@ -54,7 +54,7 @@ public final class PodMapper {
         new ResourceVersion(meta.getResourceVersion()),
         rack(meta),
         meta.getDeletionTimestamp() != null,
-        Long.valueOf(0).equals(meta.getDeletionGracePeriodSeconds()),
+        isForceDeleted(pod),
         revision(pod),
         network(pod),
         containers(pod),
@@ -146,6 +146,15 @@ public final class PodMapper {
         condition(pod, ObjectNames.READINESS_GATE).filter(PodMapper::isTrue).isPresent(),
         gate.equals(Optional.of(ObjectNames.GATE_OPEN)),
         isEvicted(pod));
+  }
+
+  /** Returns whether the pod is deleted without a grace period although its server may run. */
+  public static boolean isKilled(Pod pod) {
+    return isForceDeleted(pod) && !ContainerStateMapper.of(pod).isKnownToBeDown();
+  }
+
+  private static boolean isForceDeleted(Pod pod) {
+    return Long.valueOf(0).equals(pod.getMetadata().getDeletionGracePeriodSeconds());
   }
 
   /** Returns whether the eviction API has admitted the removal of the pod. */

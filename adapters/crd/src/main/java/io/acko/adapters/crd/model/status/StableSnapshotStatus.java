@@ -5,6 +5,7 @@ import static io.acko.domain.json.ImmutableSortedMap.mapValues;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.StableClusterSnapshot;
+import io.acko.domain.status.StopEvidence;
 import io.acko.domain.status.StorageSnapshot;
 import java.time.Instant;
 import java.util.List;
@@ -28,7 +29,13 @@ record StableSnapshotStatus(
     @JsonPropertyDescription(
             "Pods that each have the only copy of some records, until the other pods have "
                 + "received them.")
-        List<String> sources) {
+        List<String> sources,
+    @JsonPropertyDescription(
+            "Pods whose server has since crashed, or was last seen on a lost Kubernetes node.")
+        List<String> failed,
+    @JsonPropertyDescription(
+            "Kubernetes nodes of the pods that were not seen to leave, by pod name.")
+        Map<String, String> nodes) {
 
   static StableSnapshotStatus of(StableClusterSnapshot stable) {
     return new StableSnapshotStatus(
@@ -38,7 +45,9 @@ record StableSnapshotStatus(
         stable.storage().replicas(),
         stable.storage().containers(),
         stable.storage().pvcs(),
-        stable.sources());
+        stable.sources(),
+        stable.stops().failed(),
+        stable.stops().nodes());
   }
 
   StableClusterSnapshot toDomain() {
@@ -48,6 +57,7 @@ record StableSnapshotStatus(
         startTime,
         new StorageSnapshot(
             new TreeMap<>(replicas), new TreeMap<>(containers), new TreeMap<>(pvcs)),
-        sources);
+        sources,
+        new StopEvidence(failed, new TreeMap<>(nodes)));
   }
 }

@@ -1,0 +1,197 @@
+package io.acko.domain.disruption;
+
+import static io.acko.domain.disruption.PersistentClusters.MIGRATIONS;
+import static io.acko.domain.disruption.PersistentClusters.loseVolume;
+import static io.acko.domain.disruption.PersistentClusters.pods;
+import static io.acko.domain.disruption.PersistentClusters.recovered;
+import static io.acko.domain.disruption.PersistentClusters.replaceWithEmptyPod;
+import static io.acko.domain.disruption.PersistentClusters.spec;
+import static io.acko.domain.disruption.PersistentClusters.stable;
+import static io.acko.domain.disruption.PersistentClusters.withoutCluster;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.facts.DataLossOverride.Loss;
+import io.acko.domain.observation.KubernetesNodeHealth.State;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.status.PossibleDataLoss;
+import io.acko.domain.status.PossibleDataLoss.Kind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests which loss the status reports, and for how long. */
+class DataLossDetectorTest {
+  private static final String MINIMUM = "service/min-cluster-size";
+
+  @ParameterizedTest(name = "the pods were last reported as {0}")
+  @EnumSource(names = {"UNKNOWN", "RUNNING"})
+  void podsThatStartElsewhereAfterAPowerLossAreReported(ServerContainerState lastReported) {
+    TestCluster cluster = onNodes(settled(3, 2));
+    pods("1 2").forEach(pod -> cluster.pod(pod).server(lastReported));
+    withoutCluster(cluster).withNodeState(State.UNREACHABLE, "demo-0-1", "demo-0-2");
+    assertThat(loss(cluster)).as("while the servers may run").isEmpty();
+
+    replace(cluster, "1 2").withNodeState(State.READY);
+
+    assertThat(loss(cluster)).contains(report(cluster, Kind.RECENT_WRITES, "1 2"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"DELETED,true", "READY,false"})
+  void podsThatWereReplacedWithoutTheOperatorAreReportedIfTheirNodesAreLost(
+      State nodes, boolean reported) {
+    TestCluster cluster = replace(onNodes(settled(3, 2)), "1 2");
+
+    cluster.withNodeState(nodes, "demo-0-1", "demo-0-2");
+
+    assertThat(loss(cluster).isPresent()).isEqualTo(reported);
+  }
+
+  @ParameterizedTest(name = "the others report a cluster of {0}")
+  @CsvSource({"3,true", "4,false"})
+  void serverOnALostNodeCountsIfAnotherWasKilledAndTheClusterLacksIt(
+      String size, boolean reported) {
+    TestCluster cluster = settled(4, 2);
+    cluster.pod("demo-0-2").restartContainer();
+    cluster.pod("demo-0-3").server(ServerContainerState.UNKNOWN);
+    cluster.joined("A1").reporting(MINIMUM, "3").reporting("statistics/cluster_size", size);
+
+    assertThat(loss(cluster))
+        .isEqualTo(Optional.of(report(cluster, Kind.RECENT_WRITES, "2 3")).filter(_ -> reported));
+  }
+
+  @Test
+  void twoCrashesWithARecoveryInBetweenLoseNothing() {
+    TestCluster cluster = settled(4, 2);
+    cluster.pod("demo-0-3").server(ServerContainerState.UNKNOWN);
+    recovered(cluster, "A1");
+    cluster.without("demo-0-3").pod("demo-0-2").restartContainer();
+
+    assertThat(loss(cluster.joined("A2").reporting(MINIMUM, "2"))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void oneKilledServerIsReportedIfAllOthersHaveStoppedToo(boolean isKilled) {
+    TestCluster cluster = settled(3, 2).without("demo-0-0").without("demo-0-1");
+    if (isKilled) {
+      cluster.pod("demo-0-2").down("Error");
+    } else {
+      cluster.without("demo-0-2");
+    }
+
+    assertThat(loss(cluster))
+        .isEqualTo(Optional.of(report(cluster, Kind.RECENT_WRITES, "2")).filter(_ -> isKilled));
+  }
+
+  @Test
+  void reportKeepsItsTimeDuringTheIncidentAndEndsAfterADay() {
+    TestCluster cluster = settled(3, 2);
+    pods("1 2").forEach(pod -> loseVolume(cluster.without(pod), pod));
+    PossibleDataLoss first = loss(withoutCluster(cluster)).orElseThrow();
+
+    assertThat(loss(cluster.later(Duration.ofHours(23)))).contains(first);
+    assertThat(loss(cluster.later(Duration.ofHours(1)))).isEmpty();
+  }
+
+  @Test
+  void laterIncidentGetsItsOwnTime() {
+    TestCluster cluster = crash(settled(3, 2), "1 2", "A1");
+    loss(cluster);
+
+    crash(cluster.later(Duration.ofHours(1)), "1 2", "A2");
+
+    assertThat(loss(cluster)).contains(report(cluster, Kind.RECENT_WRITES, "1 2"));
+  }
+
+  @Test
+  void reportGrowsWithTheIncidentAndDoesNotShrink() {
+    TestCluster cluster = crash(settled(4, 2), "1 2", "A1").reporting(MIGRATIONS, "7");
+    loss(cluster);
+    crash(cluster, "3", "A2").reporting(MIGRATIONS, "7");
+    assertThat(loss(cluster)).contains(report(cluster, Kind.RECENT_WRITES, "1 2 3"));
+
+    cluster.without("demo-0-0").without("demo-0-1").without("demo-0-2").joined("A3");
+    assertThat(loss(cluster)).contains(report(cluster, Kind.OVERWRITTEN, "0 1 2 3"));
+  }
+
+  @Test
+  void lostWritesDoNotDisplaceAMoreSeriousReport() {
+    TestCluster cluster = settled(3, 2);
+    pods("1 2").forEach(pod -> replaceWithEmptyPod(cluster, pod));
+    PossibleDataLoss first = loss(cluster.joined("A1")).orElseThrow();
+
+    crash(cluster.later(Duration.ofHours(1)), "1 2", "A2");
+
+    assertThat(loss(cluster)).contains(first);
+  }
+
+  @Test
+  void overwrittenRecordsDisplaceTheReportOfAnEarlierIncident() {
+    TestCluster cluster = settled(3, 2);
+    pods("1 2").forEach(pod -> replaceWithEmptyPod(cluster, pod));
+    loss(cluster.joined("A1"));
+
+    cluster.later(Duration.ofHours(1)).without("demo-0-1").without("demo-0-2").joined("A2");
+
+    assertThat(loss(cluster)).contains(report(cluster, Kind.OVERWRITTEN, "1 2"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"B1,true", "A1,false"})
+  void splitIsReportedEvenIfEachSideHasEveryRecord(String keyOfOtherSide, boolean reported) {
+    TestCluster cluster = settled(4, 3).joined("A1");
+    cluster.reporting("statistics/cluster_size", reported ? "2" : "4");
+    pods("2 3")
+        .forEach(pod -> cluster.pod(pod).responses().set("statistics/cluster_key", keyOfOtherSide));
+
+    assertThat(loss(cluster))
+        .isEqualTo(Optional.of(report(cluster, Kind.OVERWRITTEN, "0 1 2 3")).filter(_ -> reported));
+  }
+
+  @Test
+  void acceptedLossIsReportedOnlyUntilTheClusterIsStable() {
+    TestCluster cluster = settled(3, 2).withSpec(TestCluster.changed(spec(3, 2)));
+    cluster.accept(Loss.onlyOn(pods("1 2")), "test");
+    pods("1 2").forEach(pod -> replaceWithEmptyPod(cluster, pod));
+
+    assertThat(loss(cluster.joined("A1").reporting(MIGRATIONS, "7")))
+        .contains(report(cluster, Kind.STORAGE_LOST, "1 2"));
+    assertThat(loss(cluster.joined("A1"))).isEmpty();
+  }
+
+  /** Returns a cluster that became stable some time ago. */
+  private static TestCluster settled(int size, int replicas) {
+    return stable(size, replicas).later(Duration.ofMinutes(1));
+  }
+
+  /** Puts each pod on a Kubernetes node of the same name. */
+  private static TestCluster onNodes(TestCluster cluster) {
+    cluster.podNames().forEach(pod -> cluster.pod(pod).on(pod));
+    return cluster.withHistoryUpdated();
+  }
+
+  private static TestCluster replace(TestCluster cluster, String ordinals) {
+    pods(ordinals).forEach(pod -> cluster.addPod(pod, 0, "A1"));
+    return cluster.joined("A1").reporting(MINIMUM, "2");
+  }
+
+  private static TestCluster crash(TestCluster cluster, String ordinals, String key) {
+    pods(ordinals).forEach(pod -> cluster.pod(pod).restartContainer());
+    return cluster.joined(key).reporting(MINIMUM, String.valueOf(cluster.podNames().size() - 1));
+  }
+
+  private static PossibleDataLoss report(TestCluster cluster, Kind kind, String ordinals) {
+    return new PossibleDataLoss(List.of("test"), pods(ordinals), cluster.now(), kind);
+  }
+
+  private static Optional<PossibleDataLoss> loss(TestCluster cluster) {
+    return cluster.withHistoryUpdated().operatorState().possibleDataLoss();
+  }
+}

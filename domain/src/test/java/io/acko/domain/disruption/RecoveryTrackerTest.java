@@ -1,0 +1,97 @@
+package io.acko.domain.disruption;
+
+import static io.acko.domain.disruption.PersistentClusters.MIGRATIONS;
+import static io.acko.domain.disruption.PersistentClusters.holders;
+import static io.acko.domain.disruption.PersistentClusters.loseVolume;
+import static io.acko.domain.disruption.PersistentClusters.pods;
+import static io.acko.domain.disruption.PersistentClusters.spec;
+import static io.acko.domain.disruption.PersistentClusters.stable;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.facts.RecordHolders;
+import io.acko.domain.observation.ServerContainerState;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests when the operator records other holders than those of the last stable cluster. */
+class RecoveryTrackerTest {
+  @ParameterizedTest(name = "{0} is {1}: {2}")
+  @CsvSource({
+    "statistics/migrate_partitions_remaining, 0, 0 1 2",
+    "statistics/migrate_partitions_remaining, 7, 0 1 2 3",
+    "statistics/cluster_size, 4, 0 1 2 3"
+  })
+  void clusterHasRecoveredOnceAllMembersHaveFinishedTheirMigrations(
+      String statistic, String value, String expected) {
+    TestCluster cluster = stable(4, 2).without("demo-0-3").joined("A1");
+
+    assertThat(holdersOf(cluster.reporting(statistic, value))).isEqualTo(pods(expected));
+  }
+
+  @Test
+  void nodesThatStillReportTheOldKeyHaveNotRecovered() {
+    TestCluster cluster = stable(4, 2).without("demo-0-3").joined(TestCluster.KEY);
+
+    assertThat(holdersOf(cluster)).isEqualTo(pods("0 1 2 3"));
+  }
+
+  @Test
+  void oneSideOfASplitHasNotRecovered() {
+    TestCluster cluster = stable(4, 2).joined("A1").reporting("statistics/cluster_size", "3");
+    cluster.pod("demo-0-3").responses().set("statistics/cluster_key", "B1");
+    cluster.pod("demo-0-3").responses().set("statistics/cluster_size", "1");
+
+    assertThat(holdersOf(cluster)).isEqualTo(pods("0 1 2 3"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,0 1 2 3", "true,0 1"})
+  void clusterRecoversWithoutTwoPodsOnlyIfTheirRecordsAreGone(boolean areGone, String expected) {
+    TestCluster cluster = stable(4, 2).without("demo-0-2").without("demo-0-3").joined("A1");
+    if (areGone) {
+      pods("2 3").forEach(pod -> loseVolume(cluster, pod));
+    }
+
+    assertThat(holdersOf(cluster)).isEqualTo(pods(expected));
+  }
+
+  @ParameterizedTest(name = "{0} records, {1} migrations")
+  @CsvSource({"0,0,false", "5,7,false", "5,0,true"})
+  void clusterThatWasNeverStableGetsHoldersOnceItHasRecords(
+      String records, String migrations, boolean hasHolders) {
+    TestCluster cluster = TestCluster.fresh(spec(4, 2)).withPvcs().without("demo-0-3").joined("A1");
+    cluster.reporting(MIGRATIONS, migrations);
+    cluster.reporting("namespace/test/objects", records);
+    cluster.reporting("namespace/test/master_objects", records).withHistoryUpdated();
+
+    assertThat(RecordHolders.latest(cluster.safety()).map(RecordHolders::pods))
+        .isEqualTo(Optional.of(pods("0 1 2")).filter(_ -> hasHolders));
+  }
+
+  @Test
+  void podThatServesAloneHasNotJoined() {
+    TestCluster cluster = stable(3, 2).withSpec(spec(4, 2)).joined("A1").reporting(MIGRATIONS, "7");
+    cluster.addPod("demo-0-3", 0, "B1").responses().set("statistics/cluster_size", "1");
+
+    assertThat(holdersOf(cluster)).isEqualTo(pods("0 1 2"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ENDED,4,0 1 2 3", "ENDED,3,0 1 2", "ABSENT,4,0 1 2", "RUNNING,4,0 1 2"})
+  void stoppedPodHasJoinedIfTheOthersStillCountIt(
+      ServerContainerState server, String size, String expected) {
+    TestCluster cluster = stable(3, 2).withSpec(spec(4, 2));
+    cluster.addPod("demo-0-3", 0, "A1").server(server);
+    cluster.joined("A1").reporting(MIGRATIONS, "7").reporting("statistics/cluster_size", size);
+
+    assertThat(holdersOf(cluster)).isEqualTo(pods(expected));
+  }
+
+  private static List<String> holdersOf(TestCluster cluster) {
+    return holders(cluster.withHistoryUpdated()).pods();
+  }
+}
