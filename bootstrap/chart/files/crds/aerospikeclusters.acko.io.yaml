@@ -6159,6 +6159,17 @@ spec:
                               type: "string"
                             description: "IDs of the server containers, by pod name."
                             type: "object"
+                          failed:
+                            description: "Pods with a crashed server or a lost Kubernetes\
+                              \ node."
+                            items:
+                              type: "string"
+                            type: "array"
+                          nodes:
+                            additionalProperties:
+                              type: "string"
+                            description: "Kubernetes nodes, by pod name."
+                            type: "object"
                           pods:
                             additionalProperties:
                               type: "string"
@@ -6294,6 +6305,17 @@ spec:
                             additionalProperties:
                               type: "string"
                             description: "IDs of the server containers, by pod name."
+                            type: "object"
+                          failed:
+                            description: "Pods with a crashed server or a lost Kubernetes\
+                              \ node."
+                            items:
+                              type: "string"
+                            type: "array"
+                          nodes:
+                            additionalProperties:
+                              type: "string"
+                            description: "Kubernetes nodes, by pod name."
                             type: "object"
                           pods:
                             additionalProperties:

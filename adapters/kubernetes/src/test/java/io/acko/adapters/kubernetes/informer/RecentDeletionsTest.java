@@ -2,7 +2,8 @@ package io.acko.adapters.kubernetes.informer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.TestCluster;
+import io.acko.adapters.crd.mapping.JsonConverter;
+import io.acko.adapters.crd.mapping.StatusMapping;
 import io.acko.domain.status.ClusterStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -10,6 +11,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RecentDeletionsTest {
+  private static final String STATUS =
+      """
+      {"internal": {"members": {"demo-0-0": {"podUID": "uid-demo-0-0", "state": "Joined", "outageCount": 0}}}}
+      """;
+
   @ParameterizedTest(name = "grace period from {0} to {1}, container {2}")
   @CsvSource({
     "'',0,running,true",
@@ -19,9 +25,7 @@ class RecentDeletionsTest {
   })
   void podIsForceDeletedIfItsRunningServerGetsNoGracePeriod(
       String before, String after, String container, boolean expected) {
-    TestCluster cluster = TestCluster.stable(3);
-    cluster.reconcile();
-    ClusterStatus status = cluster.status();
+    ClusterStatus status = StatusMapping.read(JsonConverter.parseObject(STATUS));
     RecentDeletions deletions = new RecentDeletions();
 
     deletions.observe(pod(before, container), pod(after, container));

@@ -12,7 +12,9 @@ import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.operator.CrashPlan.CrashPoint;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Member;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -112,6 +114,32 @@ class LostNodeTest {
     cluster.advance(Duration.ofMinutes(1));
 
     assertThat(cluster.oracles().violations().all().toString()).contains("and on the unreachable");
+  }
+
+  @ParameterizedTest(name = "the operator runs: {0}")
+  @ValueSource(booleans = {true, false})
+  @Tag("full")
+  void lostWritesAreReportedIfThePodsOfTwoFailedMachinesStartElsewhere(boolean operatorRuns) {
+    cluster.spec().size(3).pvcs(true);
+    cluster.start().advance(Duration.ofMinutes(1));
+    List<StoredObject> pods = env.user().pods().subList(1, 3);
+    if (!operatorRuns) {
+      cluster.stopOperator();
+    }
+
+    pods.forEach(pod -> loseNode(cluster, pod));
+    cluster.advance(Duration.ofMinutes(1));
+    for (StoredObject pod : pods) {
+      var _ =
+          env.kubernetes().store().deleteByForce(StoreWriter.USER, pod.key(), WriteCondition.ANY);
+    }
+    cluster.advance(Duration.ofMinutes(1));
+    if (!operatorRuns) {
+      cluster.startOperator();
+    }
+    cluster.advance(Duration.ofMinutes(1));
+
+    assertThat(cluster.status().problem(Reason.RECENT_WRITES_MAY_BE_LOST)).isPresent();
   }
 
   /** Returns the number of writes until the pod was gone. */

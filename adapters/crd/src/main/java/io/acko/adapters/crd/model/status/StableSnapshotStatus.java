@@ -30,12 +30,9 @@ record StableSnapshotStatus(
             "Pods that each have the only copy of some records, until the other pods have "
                 + "received them.")
         List<String> sources,
-    @JsonPropertyDescription(
-            "Pods whose server has since crashed, or was last seen on a lost Kubernetes node.")
+    @JsonPropertyDescription("Pods with a crashed server or a lost Kubernetes node.")
         List<String> failed,
-    @JsonPropertyDescription(
-            "Kubernetes nodes of the pods that were not seen to leave, by pod name.")
-        Map<String, String> nodes) {
+    @JsonPropertyDescription("Kubernetes nodes, by pod name.") Map<String, String> nodes) {
 
   static StableSnapshotStatus of(StableClusterSnapshot stable) {
     return new StableSnapshotStatus(
