@@ -103,7 +103,6 @@
                 <class>io.acko.domain.disruption.facts.MinClusterSize*</class>
                 <class>io.acko.domain.disruption.facts.RecordHolders*</class>
                 <class>io.acko.domain.disruption.facts.RequiredMembers*</class>
-                <class>io.acko.domain.disruption.facts.ServerFate*</class>
                 <class>io.acko.domain.disruption.tracking.DataLossDetector*</class>
                 <class>io.acko.domain.disruption.tracking.RecoveryTracker*</class>
                 <class>io.acko.domain.failure.*</class>

@@ -3,6 +3,7 @@ package io.acko.domain.disruption;
 import static io.acko.domain.disruption.PersistentClusters.MIGRATIONS;
 import static io.acko.domain.disruption.PersistentClusters.loseVolume;
 import static io.acko.domain.disruption.PersistentClusters.pods;
+import static io.acko.domain.disruption.PersistentClusters.pvc;
 import static io.acko.domain.disruption.PersistentClusters.recovered;
 import static io.acko.domain.disruption.PersistentClusters.replaceWithEmptyPod;
 import static io.acko.domain.disruption.PersistentClusters.spec;
@@ -10,15 +11,28 @@ import static io.acko.domain.disruption.PersistentClusters.stable;
 import static io.acko.domain.disruption.PersistentClusters.withoutCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
+import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.disruption.tracking.DisruptionStateTracker;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.KubernetesNodeHealth.State;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.Uid;
+import io.acko.domain.status.Disruption;
+import io.acko.domain.status.Journal;
 import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.PossibleDataLoss.Kind;
+import io.acko.domain.status.RestartReason;
+import io.acko.domain.status.StorageSnapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -111,14 +125,25 @@ class DataLossDetectorTest {
   }
 
   @Test
-  void reportGrowsWithTheIncidentAndDoesNotShrink() {
+  void reportGrowsWithTheIncident() {
     TestCluster cluster = crash(settled(4, 2), "1 2", "A1").reporting(MIGRATIONS, "7");
-    loss(cluster);
+    assertThat(loss(cluster)).contains(report(cluster, Kind.RECENT_WRITES, "1 2"));
     crash(cluster, "3", "A2").reporting(MIGRATIONS, "7");
     assertThat(loss(cluster)).contains(report(cluster, Kind.RECENT_WRITES, "1 2 3"));
 
     cluster.without("demo-0-0").without("demo-0-1").without("demo-0-2").joined("A3");
     assertThat(loss(cluster)).contains(report(cluster, Kind.OVERWRITTEN, "0 1 2 3"));
+  }
+
+  @Test
+  void reportOfOverwrittenRecordsDoesNotShrinkWhenAPodReturns() {
+    TestCluster cluster = settled(4, 2);
+    pods("1 2 3").forEach(cluster::without);
+    PossibleDataLoss first = loss(cluster.joined("A1")).orElseThrow();
+
+    cluster.addPod("demo-0-1", 0, "A2");
+
+    assertThat(loss(cluster.joined("A2").reporting(MINIMUM, "3"))).contains(first);
   }
 
   @Test
@@ -164,6 +189,112 @@ class DataLossDetectorTest {
     assertThat(loss(cluster.joined("A1").reporting(MIGRATIONS, "7")))
         .contains(report(cluster, Kind.STORAGE_LOST, "1 2"));
     assertThat(loss(cluster.joined("A1"))).isEmpty();
+  }
+
+  @ParameterizedTest(name = "{0} return")
+  @CsvSource({"1 2,false", "1,true"})
+  void reportIsDroppedWhenEnoughVolumesReturnUnderNewPvcs(String returned, boolean reported) {
+    TestCluster cluster = settled(4, 2);
+    List<ObservedObject> old = pods(returned).stream().map(pod -> pvc(cluster, pod)).toList();
+    pods("1 2 3").forEach(pod -> loseVolume(cluster.without(pod), pod));
+    assertThat(loss(withoutCluster(cluster))).isPresent();
+
+    for (ObservedObject pvc : old) {
+      String bound =
+          "{spec: {volumeName: pvc-%s}, status: {phase: Bound}}".formatted(pvc.uid().text());
+      cluster.withObject(
+          new ObservedObject(
+              pvc.ref(),
+              new Uid("new-" + pvc.ref().name()),
+              pvc.version(),
+              Optional.empty(),
+              /* terminating= */ false,
+              pvc.body().overlaidBy(Doc.of(bound))));
+    }
+
+    assertThat(loss(cluster).isPresent()).isEqualTo(reported);
+  }
+
+  @ParameterizedTest(name = "the operator restarts {0}")
+  @CsvSource({"2,false", "1,true"})
+  void consentToLoseUpdatesCoversOnlyThePodThatTheOperatorStops(String target, boolean reported) {
+    TestCluster cluster = settled(3, 1).withSpec(TestCluster.changed(spec(3, 1)));
+    Disruption restart =
+        new Disruption(
+            DisruptionRequest.restart(pods(target), RestartReason.CONFIG_CHANGED).type(),
+            cluster.safety().uids(pods(target)),
+            /* wasReady= */ true,
+            TestCluster.KEY,
+            cluster.now(),
+            Disruption.Stage.STARTED);
+    cluster.operatorState(cluster.operatorState().withJournal(_ -> new Journal(List.of(restart))));
+
+    cluster.accept(Loss.UPDATES, "test").without("demo-0-2").joined("A1");
+
+    assertThat(loss(cluster).isPresent()).isEqualTo(reported);
+  }
+
+  @Test
+  void acceptedLossDoesNotHideLostWrites() {
+    TestCluster cluster = settled(4, 2).withSpec(TestCluster.changed(spec(4, 2)));
+    cluster.accept(Loss.onlyOn(pods("2 3")), "test");
+    pods("2 3").forEach(pod -> loseVolume(cluster.without(pod), pod));
+    pods("0 1").forEach(pod -> cluster.pod(pod).down("Error"));
+
+    assertThat(loss(cluster)).contains(report(cluster, Kind.RECENT_WRITES, "0 1"));
+  }
+
+  @ParameterizedTest(name = "the restarted pod is back: {0}")
+  @ValueSource(booleans = {true, false})
+  void volumeThatIsLostBeforeARestartedPodHasCaughtUpMayTakeWritesAlong(boolean isBack) {
+    TestCluster cluster = settled(4, 2).without("demo-0-2").without("demo-0-3");
+    loseVolume(cluster, "demo-0-3");
+    if (isBack) {
+      cluster.addPod("demo-0-2", 0, "A1");
+    }
+
+    assertThat(loss(withoutCluster(cluster)))
+        .isEqualTo(Optional.of(report(cluster, Kind.RECENT_WRITES, "2 3")).filter(_ -> isBack));
+  }
+
+  @Test
+  void nodesThatStillReportTheOldKeyHaveOverwrittenNothing() {
+    TestCluster cluster = settled(4, 2).without("demo-0-2").without("demo-0-3");
+
+    assertThat(loss(cluster.joined(TestCluster.KEY))).isEmpty();
+  }
+
+  @Test
+  void newPodThatServesAloneDoesNotSplitTheHolders() {
+    TestCluster cluster = settled(3, 2).withSpec(TestCluster.changed(spec(4, 2))).joined("A1");
+    cluster.reporting("statistics/cluster_size", "3").accept(Loss.onlyOn(pods("0 1 2")), "test");
+    cluster.addPod("demo-0-3", 0, "B1").responses().set("statistics/cluster_size", "1");
+
+    assertThat(loss(cluster)).isEmpty();
+  }
+
+  @Test
+  void serverOnALostNodeDoesNotCountWhileItRespondsAsAMember() {
+    TestCluster cluster = crash(settled(3, 2), "1", "A1");
+    SortedMap<String, Reading<AerospikeNodeInfo>> responses =
+        cluster.observed().aerospike().nodes();
+    cluster.pod("demo-0-2").server(ServerContainerState.UNKNOWN);
+
+    ObservedCluster observed = cluster.observed().withNodes(responses);
+
+    assertThat(DisruptionStateTracker.update(observed, cluster.now()).possibleDataLoss()).isEmpty();
+  }
+
+  @Test
+  void snapshotHasTheLowerFactorAndOnlyThePvcsOfItsMembers() {
+    TestCluster cluster = settled(4, 3).without("demo-0-3").joined("A1");
+
+    cluster.reporting("namespace/test/replication-factor", "2").withHistoryUpdated();
+
+    StorageSnapshot storage =
+        cluster.operatorState().disruption().holders().orElseThrow().storage();
+    assertThat(storage.replicas()).containsEntry("test", 2);
+    assertThat(storage.pvcs().keySet()).isNotEmpty().noneMatch(pvc -> pvc.endsWith("demo-0-3"));
   }
 
   /** Returns a cluster that became stable some time ago. */

@@ -4,6 +4,7 @@ import static io.acko.domain.disruption.PersistentClusters.MIGRATIONS;
 import static io.acko.domain.disruption.PersistentClusters.holders;
 import static io.acko.domain.disruption.PersistentClusters.loseVolume;
 import static io.acko.domain.disruption.PersistentClusters.pods;
+import static io.acko.domain.disruption.PersistentClusters.replaceWithEmptyPod;
 import static io.acko.domain.disruption.PersistentClusters.spec;
 import static io.acko.domain.disruption.PersistentClusters.stable;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when the operator records other holders than those of the last stable cluster. */
 class RecoveryTrackerTest {
@@ -89,6 +91,70 @@ class RecoveryTrackerTest {
     cluster.joined("A1").reporting(MIGRATIONS, "7").reporting("statistics/cluster_size", size);
 
     assertThat(holdersOf(cluster)).isEqualTo(pods(expected));
+  }
+
+  @ParameterizedTest(name = "{0} replicas, emptied {1}: sources {2}")
+  @CsvSource({"2,3,0 1 2", "3,3,''", "3,2 3,0 1"})
+  void intactPodsBecomeSourcesIfTheRefilledRecordsHaveOneCopyLeft(
+      int replicas, String emptied, String sources) {
+    TestCluster cluster = stable(4, replicas);
+    pods(emptied).forEach(pod -> replaceWithEmptyPod(cluster, pod));
+
+    cluster.joined("A1").reporting(MIGRATIONS, "7").withHistoryUpdated();
+
+    assertThat(holders(cluster).snapshot().sources())
+        .isEqualTo(sources.isEmpty() ? List.of() : pods(sources));
+  }
+
+  @Test
+  void emptiedPodThatIsStillAwayDoesNotMakeTheOthersSources() {
+    TestCluster cluster = stable(3, 2).withSpec(spec(4, 2)).without("demo-0-2");
+    loseVolume(cluster, "demo-0-2");
+    cluster.addPod("demo-0-3", 0, "A1");
+
+    assertThat(holdersOf(cluster.joined("A1").reporting(MIGRATIONS, "7")))
+        .isEqualTo(pods("0 1 2 3"));
+    assertThat(holders(cluster).snapshot().sources()).isEmpty();
+  }
+
+  @Test
+  void emptiedPodsStayHoldersWhileANewPodMayOnlyHaveJoined() {
+    TestCluster cluster = stable(3, 2).withSpec(spec(4, 2));
+    pods("1 2").forEach(pod -> loseVolume(cluster.without(pod), pod));
+    cluster.addPod("demo-0-3", 0, "A1").server(ServerContainerState.UNKNOWN);
+
+    assertThat(holdersOf(cluster.reporting(MIGRATIONS, "7"))).isEqualTo(pods("0 1 2 3"));
+  }
+
+  @ParameterizedTest(name = "on PVCs: {0}")
+  @ValueSource(booleans = {true, false})
+  void noHoldersAreRecordedWhileNoPodHasJoinedOrRecovered(boolean onPvcs) {
+    TestCluster cluster = onPvcs ? stable(3, 2) : TestCluster.stable(3);
+
+    cluster.without("demo-0-2").joined("A1").reporting(MIGRATIONS, "7").withHistoryUpdated();
+
+    assertThat(cluster.operatorState().disruption().holders()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"READY,0 1 2 3", "ENDED,0 1 2"})
+  void terminatingPodMayHaveJoinedIfAllHoldersAreGoneAndItsServerStillRuns(
+      ServerContainerState server, String expected) {
+    TestCluster cluster = stable(3, 2).withSpec(spec(4, 2));
+    pods("0 1 2").forEach(cluster::without);
+    cluster.addPod("demo-0-3", 0, "A1").server(server).terminating();
+
+    assertThat(holdersOf(cluster)).isEqualTo(pods(expected));
+  }
+
+  @Test
+  void startingPodExplainsTheAdditionalMember() {
+    TestCluster cluster = stable(3, 2).withSpec(spec(5, 2));
+    cluster.addPod("demo-0-3", 0, "A1").server(ServerContainerState.RUNNING);
+    cluster.addPod("demo-0-4", 0, "A1").server(ServerContainerState.ENDED);
+    cluster.joined("A1").reporting("statistics/cluster_size", "4");
+
+    assertThat(holdersOf(cluster)).isEqualTo(pods("0 1 2"));
   }
 
   private static List<String> holdersOf(TestCluster cluster) {

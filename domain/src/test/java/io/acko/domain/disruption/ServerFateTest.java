@@ -140,6 +140,14 @@ class ServerFateTest {
   }
 
   @Test
+  void nodeMayBeDeletedAfterItsPodWasSeenTerminating() {
+    cluster.pod(POD).terminating();
+    cluster.withHistoryUpdated().without(POD).withNodeState(State.DELETED, NODE);
+
+    assertThat(fate()).isEqualTo(ServerFate.SHUT_DOWN);
+  }
+
+  @Test
   void forcedDeletionKillsTheServerEvenIfItsNodeStillLooksReady() {
     cluster.without(POD).withNodeState(State.READY, NODE);
 
