@@ -102,6 +102,7 @@
                 <class>io.acko.domain.disruption.facts.DataLossOverride*</class>
                 <class>io.acko.domain.disruption.facts.DeferredFactors*</class>
                 <class>io.acko.domain.disruption.facts.Effect*</class>
+                <class>io.acko.domain.disruption.facts.HolderFiles*</class>
                 <class>io.acko.domain.disruption.facts.LoweredFactors*</class>
                 <class>io.acko.domain.disruption.facts.MinClusterSize*</class>
                 <class>io.acko.domain.disruption.facts.RecordHolders*</class>

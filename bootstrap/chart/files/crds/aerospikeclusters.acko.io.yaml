@@ -6159,6 +6159,12 @@ spec:
                               type: "string"
                             description: "IDs of the server containers, by pod name."
                             type: "object"
+                          dataFiles:
+                            additionalProperties:
+                              type: "string"
+                            description: "First data files, by pod name and Aerospike\
+                              \ namespace."
+                            type: "object"
                           failed:
                             description: "Pods with a crashed server or a lost Kubernetes\
                               \ node."
@@ -6305,6 +6311,12 @@ spec:
                             additionalProperties:
                               type: "string"
                             description: "IDs of the server containers, by pod name."
+                            type: "object"
+                          dataFiles:
+                            additionalProperties:
+                              type: "string"
+                            description: "First data files, by pod name and Aerospike\
+                              \ namespace."
                             type: "object"
                           failed:
                             description: "Pods with a crashed server or a lost Kubernetes\

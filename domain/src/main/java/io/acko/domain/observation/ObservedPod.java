@@ -296,7 +296,7 @@ public record ObservedPod(
    * Returns a copy for a Kubernetes node whose kubelet no longer reports. The pod's status is then
    * outdated: a running server may have died, and the kubelet may have restarted a server that had
    * ended. In the second case, the current run of the container is unknown too. A server that has
-   * never started stays ABSENT, because the pod is then known not to have been a member.
+   * never started stays ABSENT, because nothing shows that the pod has been a member.
    */
   ObservedPod onLostNode() {
     return switch (server()) {

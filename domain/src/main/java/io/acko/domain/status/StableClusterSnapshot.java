@@ -93,7 +93,8 @@ public record StableClusterSnapshot(
         new StorageSnapshot(
             storage.replicas(),
             union(joined.storage.containers(), storage.containers()),
-            union(joined.storage.pvcs(), storage.pvcs())),
+            union(joined.storage.pvcs(), storage.pvcs()),
+            union(joined.storage.dataFiles(), storage.dataFiles())),
         sources,
         stops);
   }
@@ -111,7 +112,11 @@ public record StableClusterSnapshot(
     SortedMap<String, String> pvcs = new TreeMap<>(storage.pvcs());
     pvcs.keySet().removeIf(pvc -> holders.stream().noneMatch(pod -> pvc.endsWith("-" + pod)));
     StorageSnapshot copied =
-        new StorageSnapshot(union(storage.replicas(), joined.storage.replicas()), containers, pvcs);
+        new StorageSnapshot(
+            union(storage.replicas(), joined.storage.replicas()),
+            containers,
+            pvcs,
+            storage.dataFilesOf(holders));
     return new StableClusterSnapshot(clusterKey, kept, joined.since, copied, holders, stops)
         .withMembersOf(joined);
   }

@@ -41,9 +41,21 @@ class RecordSurvivalTest {
   private static final String POD = "demo-0-0";
 
   @ParameterizedTest
-  @CsvSource({"test.dat,true", "other.dat,", "new.dat,false"})
+  @CsvSource({"test.dat,true", "other.dat,false", "new.dat,false"})
   void replacedPodFindsItsRecordsOnlyInTheAppliedFile(String running, Boolean finds) {
     TestCluster cluster = restartedWith(withFile(running)).withUnappliedSpec(withFile("new.dat"));
+
+    assertThat(findsOldFiles(cluster)).isEqualTo(Optional.ofNullable(finds));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"test.dat,true", "new.dat,"})
+  void unrecordedFilesAreInDoubtOnlyIfTheSpecChangesThem(String desired, Boolean finds) {
+    TestCluster cluster = stable(3, 2);
+    cluster.addPod(POD, 0, "A1").marked("unrecorded", "run-1");
+    recovered(cluster, "A1");
+
+    cluster.withUnappliedSpec(withFile(desired));
 
     assertThat(findsOldFiles(cluster)).isEqualTo(Optional.ofNullable(finds));
   }

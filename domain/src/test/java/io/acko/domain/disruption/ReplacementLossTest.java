@@ -2,6 +2,7 @@ package io.acko.domain.disruption;
 
 import static io.acko.domain.disruption.PersistentClusters.MIGRATIONS;
 import static io.acko.domain.disruption.PersistentClusters.edited;
+import static io.acko.domain.disruption.PersistentClusters.holders;
 import static io.acko.domain.disruption.PersistentClusters.lossOnStop;
 import static io.acko.domain.disruption.PersistentClusters.migrating;
 import static io.acko.domain.disruption.PersistentClusters.pods;
@@ -20,6 +21,7 @@ import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
@@ -101,6 +103,58 @@ class ReplacementLossTest {
     crash(crash(cluster, FIRST), POD).withSpec(OLD);
 
     assertThat(loss(cluster, FIRST)).isEmpty();
+  }
+
+  @Test
+  void revertKeepsARecreatedPodWhosePredecessorHadTheNewFile() {
+    TestCluster cluster = filled(RENAMED);
+    recreate(cluster, FIRST);
+
+    crash(crash(cluster, FIRST), POD).withSpec(OLD);
+
+    assertThat(loss(cluster, FIRST).orElseThrow()).contains("no longer uses /new.dat");
+  }
+
+  @Test
+  void podThatReturnsToItsOldFileAfterARevertLacksItsRecords() {
+    TestCluster cluster = filled(RENAMED).withSpec(OLD).withHistoryUpdated();
+
+    recreate(cluster, FIRST);
+
+    assertThat(holders(cluster).intact()).isEqualTo(pods("0 1"));
+    migrating(cluster, "A3");
+    assertThat(holders(cluster).snapshot().sources()).isEqualTo(pods("0 1"));
+    assertThat(holders(cluster).intact()).isEqualTo(pods("0 1 2"));
+  }
+
+  @Test
+  void podThatStartsWithTheNewFileDuringARevertLacksItsRecords() {
+    TestCluster cluster = stable(3, 2).withSpec(RENAMED);
+    recreate(cluster, FIRST);
+
+    cluster.withUnappliedSpec(OLD);
+
+    assertThat(holders(cluster).intact()).isEqualTo(pods("0 1"));
+  }
+
+  @Test
+  void podThatIsRecreatedOnTheNewFileKeepsItsRecords() {
+    TestCluster cluster = filled(RENAMED);
+
+    recreate(cluster, FIRST);
+
+    assertThat(holders(cluster).intact()).isEqualTo(pods("0 1 2"));
+    assertThat(holders(cluster).emptied("test", Optional.empty())).isEmpty();
+  }
+
+  @Test
+  void lossOfTheStatusDoesNotReplaceThePodWithTheOnlyCopy() {
+    TestCluster cluster = crash(filling(RENAMED), POD);
+    deleted(cluster);
+
+    cluster.status(ClusterStatus.NONE).withHistoryUpdated();
+
+    assertThat(loss(cluster, POD)).isPresent();
   }
 
   @ParameterizedTest
@@ -233,6 +287,17 @@ class ReplacementLossTest {
     cluster.podNames().forEach(pod -> cluster.pod(pod).mounts(data));
     migrating(cluster, "A1");
     return cluster;
+  }
+
+  /** Returns a cluster that is stable again after the restart of its first pod. */
+  private static TestCluster filled(ClusterSpec next) {
+    TestCluster cluster = filling(next).joined("A1").withHistoryUpdated();
+    assertThat(cluster.operatorState().disruption().holders()).isEmpty();
+    return cluster;
+  }
+
+  private static void recreate(TestCluster cluster, String pod) {
+    cluster.addPod(pod, 0, "A1").mounts(new ObservedPod.Mount("/opt/aerospike/data", "data", ""));
   }
 
   private static TestCluster twoDown(ClusterSpec spec) {

@@ -45,7 +45,7 @@ public final class LoweredFactors {
     replicas.replaceAll((name, count) -> configured(observed, name).reduce(count, Math::min));
     return replicas.equals(storage.replicas())
         ? snapshot
-        : snapshot.withStorage(new StorageSnapshot(replicas, storage.containers(), storage.pvcs()));
+        : snapshot.withStorage(storage.withReplicas(replicas));
   }
 
   /**

@@ -8,7 +8,6 @@ import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -20,8 +19,6 @@ import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.storage.ReplicatedStorage;
-import io.acko.domain.state.storage.SupersededStorage;
-import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.PossibleDataLoss;
@@ -47,19 +44,21 @@ import java.util.stream.Stream;
  * history in the status:
  *
  * <ol>
- *   <li><b>Remember.</b> Whenever the cluster is stable, the operator records its pods, their
- *       containers and PVCs, and the number of replicas in each namespace. These pods are the
- *       <i>holders</i>: together they have every copy of every record.
+ *   <li><b>Remember.</b> The cluster is stable when all its pods are members and nothing migrates.
+ *       The operator then records the pods, their containers, PVCs and data files, and the number
+ *       of replicas in each namespace. These pods are the <i>holders</i>: together they have every
+ *       copy of every record.
  *   <li><b>Follow.</b> Until the cluster is stable again, {@code RecoveryTracker} adds each pod
- *       that joins. If the running pods finish their migrations without an absent pod, the cluster
- *       has <i>recovered</i>, and that pod is no longer a holder. A lowered replication factor
- *       counts at once ({@link LoweredFactors}).
+ *       that joins. If the running pods have copied all records of an absent pod, the cluster has
+ *       <i>recovered</i>, and that pod is no longer a holder. A lowered replication factor counts
+ *       at once ({@link LoweredFactors}).
  *   <li><b>Compare.</b> The present pods and PVCs show which holders {@link #hasStopped have
  *       stopped}, and which still have their data files ({@link #intact}).
  *   <li><b>Count.</b> The operator does not know which pods share a record. With R replicas, it
  *       therefore assumes that any R holders {@link #couldHoldAllCopies could hold all copies} of
- *       some record. While a single copy is being passed on, as to an emptied pod, one holder is
- *       enough. Such a holder is called a <i>source</i>.
+ *       some record. There is one exception. While an emptied pod is being filled, some records
+ *       have only one copy, and any of the pods that fill it may have that copy. Each of these pods
+ *       is called a <i>source</i>, and could hold all copies by itself.
  *   <li><b>Look ahead.</b> Before a pod stops, the operator counts it together with the holders
  *       that have already left ({@link #othersHaveCopies}). It also checks whether the pod would
  *       return with its records ({@link #lossOnStop}).
@@ -67,10 +66,11 @@ import java.util.stream.Stream;
  *
  * <p>For example, the pods A, B and C are stable with two replicas. Any two of them have every
  * record, so the minimum cluster size is 2. The user renames the data file, and C restarts with an
- * empty file. While C is being filled, A crashes. Two holders have now left, so the old file of A
- * may have the only copy of the records that A shared with C. The cluster waits for A, and the
- * operator does not replace A, whose successor would start with an empty file too. Had the
- * migrations finished before the crash, A would count alone, and be replaced at once.
+ * empty file. A and B are now sources. While C is being filled, A crashes. The old file of A may
+ * have the only copy of the records that A shared with C. The cluster therefore stops serving until
+ * A returns. The operator does not replace A, because the new pod would start with an empty file
+ * too. If the migrations had finished before the crash, B and C would have every record, and the
+ * operator would replace A at once.
  *
  * <p>A caller does not choose a history. An instance from {@link #latest} describes the present
  * holders, and a method that must look further back does so itself.
@@ -457,43 +457,17 @@ public final class RecordHolders {
     if (NonPersistentNamespaces.causes(appliedSpec(), names).containsKey(namespace)) {
       return new Reading.Known<>(false);
     }
+    Optional<String> file = HolderFiles.recorded(snapshot, name, namespace);
+    if (file.isPresent() && NamespacePresence.isInSpec(context, namespace)) {
+      return HolderFiles.isReadBy(context, name, namespace, file.get());
+    }
     boolean isChanging =
         NonPersistentNamespaces.causes(context.spec(), names).containsKey(namespace)
             || NonPersistentNamespaces.changed(appliedSpec(), context.spec(), names)
                 .containsKey(namespace);
-    Optional<ObservedPod> pod = context.pod(name);
-    if (!isChanging
-        || pod.filter(one -> !one.terminating() && one.server() != ServerContainerState.ABSENT)
-            .filter(one -> hasAppliedStorage(one, namespace))
-            .isPresent()) {
-      return new Reading.Known<>(true);
-    }
-    boolean hasNewStorage =
-        pod.filter(one -> !one.uid().equals(snapshot.pods().get(name)))
-            .filter(one -> PodFailures.hasRevision(one, context.spec(), names))
-            .isPresent();
-    return hasNewStorage
-        ? new Reading.Known<>(false)
-        : new Reading.Unknown<>("the storage of the namespace is changing");
-  }
-
-  private boolean hasAppliedStorage(ObservedPod pod, String namespace) {
-    ObjectNames names = context.observed().names();
-    if (PodFailures.hasRevision(pod, appliedSpec(), names)) {
-      return true;
-    }
-    List<NamespaceStorage> running =
-        SupersededStorage.of(context.observed(), pod).orElse(List.of());
-    return appliedSpec()
-        .rack(pod.rack())
-        .flatMap(
-            rack ->
-                NamespaceStorage.named(NamespaceStorage.of(appliedSpec(), rack, names), namespace))
-        .flatMap(
-            applied ->
-                NamespaceStorage.named(running, namespace)
-                    .filter(now -> applied.lossOnChangeTo(now).or(now::lossOnRestart).isEmpty()))
-        .isPresent();
+    return isChanging
+        ? new Reading.Unknown<>("the history lacks the data files of the pod")
+        : new Reading.Known<>(true);
   }
 
   private ClusterSpec appliedSpec() {

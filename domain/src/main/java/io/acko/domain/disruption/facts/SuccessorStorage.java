@@ -13,7 +13,7 @@ import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.storage.StorageLocation;
 import io.acko.domain.state.storage.SupersededStorage;
 import io.acko.domain.state.topology.PodFailures;
-import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.StableClusterSnapshot;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -96,9 +96,10 @@ record SuccessorStorage(SafetyContext context, String pod) {
   Optional<Cause> lossOfFiles(String namespace) {
     Optional<NamespaceStorage> applied = NamespaceStorage.named(applied(), namespace);
     // A new pod that has not been seen in the cluster has received no records. If its successor
-    // returns to the files of the applied spec, the successor therefore has at least as many.
-    boolean mayHaveAppliedFiles = applied.isPresent() && !isInHistory();
-    if (mayHaveAppliedFiles && lossOfFiles(applied.get()).isEmpty() && hasFiles(applied.get())) {
+    // returns to the files of the earlier member, the successor therefore has at least as many.
+    boolean keepsAppliedFiles =
+        applied.filter(old -> hasFiles(old) && lossOfFiles(old).isEmpty()).isPresent();
+    if (keepsAppliedFiles && !isInHistory() && returnsToFilesOfMember(namespace)) {
       return Optional.empty();
     }
     Optional<List<NamespaceStorage>> present = present();
@@ -167,21 +168,41 @@ record SuccessorStorage(SafetyContext context, String pod) {
 
   /** Returns whether this very pod, and not only an earlier one of its name, was a member. */
   private boolean isInHistory() {
-    DisruptionState history = context.operatorState().disruption();
-    return context.pod(pod).stream()
+    return HolderFiles.history(context)
         .anyMatch(
-            found ->
-                Stream.concat(history.lastStable().stream(), history.holders().stream())
-                    .anyMatch(snapshot -> snapshot.pods().containsValue(found.uid())));
+            one ->
+                context.uids(List.of(pod)).values().stream().anyMatch(one.pods()::containsValue));
   }
 
-  /** Returns the storage with which the pod runs; empty if it is unknown. */
+  /**
+   * Returns whether the successor reads the files of each earlier member of this name. If these
+   * files are not recorded, the member is taken to have run the applied spec. After a loss of the
+   * status, there is no applied spec either.
+   */
+  private boolean returnsToFilesOfMember(String namespace) {
+    boolean hasAppliedSpec = resource().appliedSpec().isPresent();
+    List<StableClusterSnapshot> history = HolderFiles.history(context).toList();
+    if (history.isEmpty()) {
+      return hasAppliedSpec;
+    }
+    return history.stream()
+        .filter(snapshot -> snapshot.pods().containsKey(pod))
+        .allMatch(
+            snapshot ->
+                HolderFiles.recorded(snapshot, pod, namespace)
+                    .map(file -> HolderFiles.reads(desired(), namespace, file))
+                    .orElse(hasAppliedSpec));
+  }
+
+  /** Returns the storage that the successor is compared with; empty if it is unknown. */
   private Optional<List<NamespaceStorage>> present() {
     // No new spec is recorded as applied during a stall. A comparison with the pod's own files
     // would therefore block each further increase of the storage.
-    if (context.effect().endsStall()) {
-      return Optional.of(applied());
-    }
+    return context.effect().endsStall() ? Optional.of(applied()) : running();
+  }
+
+  /** Returns the storage with which the pod runs; empty if it is unknown. */
+  Optional<List<NamespaceStorage>> running() {
     Optional<ObservedPod> found = context.pod(pod);
     if (found.isEmpty()) {
       return Optional.empty();
@@ -204,7 +225,7 @@ record SuccessorStorage(SafetyContext context, String pod) {
         .isPresent();
   }
 
-  private List<NamespaceStorage> desired() {
+  List<NamespaceStorage> desired() {
     return storageIn(context.spec());
   }
 

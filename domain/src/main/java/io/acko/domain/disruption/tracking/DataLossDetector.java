@@ -4,6 +4,7 @@ import io.acko.domain.disruption.checks.NodeLossChecks;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.FormedCluster;
+import io.acko.domain.disruption.facts.HolderFiles;
 import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
@@ -42,8 +43,8 @@ public final class DataLossDetector {
   private DataLossDetector() {}
 
   /**
-   * Returns a snapshot of the replicas, containers and PVCs of these members. Their migrations must
-   * have finished.
+   * Returns a snapshot of the replicas, containers, PVCs and data files of these members. Their
+   * migrations must have finished.
    */
   static StorageSnapshot snapshot(SafetyContext context, List<String> members) {
     SortedMap<String, Integer> replicas = new TreeMap<>();
@@ -72,7 +73,7 @@ public final class DataLossDetector {
     ClusterPvcs.of(context.observed()).all().stream()
         .filter(pvc -> members.contains(pvc.pod()))
         .forEach(pvc -> pvcs.put(pvc.object().ref().name(), pvc.object().uid().text()));
-    return new StorageSnapshot(replicas, containers, pvcs);
+    return new StorageSnapshot(replicas, containers, pvcs, HolderFiles.of(context, members));
   }
 
   private static Optional<ObservedNamespace> namespace(

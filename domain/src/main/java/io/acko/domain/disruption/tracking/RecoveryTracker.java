@@ -172,7 +172,7 @@ final class RecoveryTracker {
     StorageSnapshot storage = joined.storage();
     TreeMap<String, Integer> replicas = new TreeMap<>(storage.replicas());
     holders.protectedNamespaces().forEach(name -> replicas.putIfAbsent(name, 2));
-    return joined.withStorage(new StorageSnapshot(replicas, storage.containers(), storage.pvcs()));
+    return joined.withStorage(storage.withReplicas(replicas));
   }
 
   /**

@@ -233,6 +233,7 @@ final class RandomStatusGenerator {
     return new StorageSnapshot(
         new TreeMap<>(Map.of(text(), count())),
         new TreeMap<>(Map.of(text(), text())),
+        new TreeMap<>(Map.of(text(), text())),
         new TreeMap<>(Map.of(text(), text())));
   }
 

@@ -26,6 +26,8 @@ record StableSnapshotStatus(
     @JsonPropertyDescription("IDs of the server containers, by pod name.")
         Map<String, String> containers,
     @JsonPropertyDescription("UIDs of the PVCs, by PVC name.") Map<String, String> pvcs,
+    @JsonPropertyDescription("First data files, by pod name and Aerospike namespace.")
+        Map<String, String> dataFiles,
     @JsonPropertyDescription(
             "Pods that each have the only copy of some records, until the other pods have "
                 + "received them.")
@@ -42,6 +44,7 @@ record StableSnapshotStatus(
         stable.storage().replicas(),
         stable.storage().containers(),
         stable.storage().pvcs(),
+        stable.storage().dataFiles(),
         stable.sources(),
         stable.stops().failed(),
         stable.stops().nodes());
@@ -53,7 +56,10 @@ record StableSnapshotStatus(
         mapValues(pods, Uid::new),
         startTime,
         new StorageSnapshot(
-            new TreeMap<>(replicas), new TreeMap<>(containers), new TreeMap<>(pvcs)),
+            new TreeMap<>(replicas),
+            new TreeMap<>(containers),
+            new TreeMap<>(pvcs),
+            new TreeMap<>(dataFiles)),
         sources,
         new StopEvidence(failed, new TreeMap<>(nodes)));
   }
