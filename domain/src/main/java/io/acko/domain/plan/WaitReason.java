@@ -19,6 +19,18 @@ public record WaitReason(Problem problem, Optional<Duration> recheck) {
     this(new Problem(reason, message), recheck);
   }
 
+  /**
+   * Returns the wait of an action for which a problem is the obstacle.
+   *
+   * @param description the action as the subject of the message, such as "Restart of demo-0-1"
+   */
+  public static WaitReason of(String description, Problem obstacle, Duration recheck) {
+    String message = description + " is waiting: " + obstacle.message();
+    return new WaitReason(
+        new Problem(obstacle.reason(), obstacle.subject(), message).withAction(obstacle.action()),
+        Optional.of(recheck));
+  }
+
   public Reason reason() {
     return problem.reason();
   }

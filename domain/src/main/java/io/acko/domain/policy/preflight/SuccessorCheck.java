@@ -143,10 +143,7 @@ public final class SuccessorCheck {
   }
 
   static WaitReason waitFor(Problem obstacle, String description) {
-    String message = description + " is waiting: " + obstacle.message();
-    return new WaitReason(
-        new Problem(obstacle.reason(), obstacle.subject(), message).withAction(obstacle.action()),
-        Optional.of(RECHECK));
+    return WaitReason.of(description, obstacle, RECHECK);
   }
 
   /** Returns whether the answer to {@link #query} shows that a restart must wait. */
