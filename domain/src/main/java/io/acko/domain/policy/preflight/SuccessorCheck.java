@@ -278,8 +278,10 @@ public final class SuccessorCheck {
     for (JsonObject node : successor.possibleNodes()) {
       Reading<KubernetesNodeAddresses> host = addressesOf(observed, PodPlacement.name(node));
       if (resolver.of(pod, host) instanceof Reading.Unknown<String>(String why)) {
+        // A failed read of the Kubernetes node does not show that the node lacks an address.
+        boolean isUnread = host.unknownReason().equals(Optional.of(why));
         return Optional.of(
-            hasNewService(observed, name, now)
+            isUnread || hasNewService(observed, name, now)
                 ? unknown(name, "it has no access address, because " + why)
                 : cannotStart(
                     name,

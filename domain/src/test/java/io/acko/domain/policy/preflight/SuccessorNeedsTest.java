@@ -58,6 +58,7 @@ class SuccessorNeedsTest {
   private final List<String> privateNodes = new ArrayList<>();
   private final TreeMap<String, JsonObject> foreignPods = new TreeMap<>();
   private final TreeMap<String, Reading<SortedSet<String>>> volumeNodes = new TreeMap<>();
+  private boolean readsAddresses = true;
 
   @ParameterizedTest(name = "{0} Pending, {1} spare")
   @CsvSource({
@@ -182,6 +183,16 @@ class SuccessorNeedsTest {
         .isEqualTo(waits ? Optional.of(true) : Optional.empty());
   }
 
+  @Test
+  void aFailedReadOfTheNodeAddressesRaisesNoAlarm() {
+    TestCluster cluster = cluster(EXTERNAL.formatted("NodePort"));
+    withService(cluster, "{spec: {ports: [{name: service, nodePort: 30000}]}}");
+    readsAddresses = false;
+
+    assertThat(obstacle(cluster.later(Duration.ofHours(1))).map(Problem::reason))
+        .contains(Reason.SUCCESSOR_UNKNOWN);
+  }
+
   private static ClusterSpec spec(String fields) {
     return ClusterSpec.read(TestCluster.spec(3).document().overlaidBy(Doc.of(fields)));
   }
@@ -244,7 +255,9 @@ class SuccessorNeedsTest {
             new Reading.Known<>(new TreeSet<>(nodes)),
             volumeNodes,
             Map.of(),
-            new Reading.Known<>(objects.stream().map(KubernetesNodeAddresses::read).toList()),
+            readsAddresses
+                ? new Reading.Known<>(objects.stream().map(KubernetesNodeAddresses::read).toList())
+                : new Reading.Unknown<>("the request timed out"),
             new TreeMap<>(),
             new TreeMap<>(),
             Optional.of(
