@@ -36,6 +36,12 @@ public final class RestartPreflight {
   /** An older pod is replaced, before the kubelet ends it at its deadline of 10 minutes. */
   private static final Duration MAX_AGE = Duration.ofMinutes(9);
 
+  /**
+   * A missing object shows within this time. A pod that is neither ready nor has a problem by then
+   * hangs for another cause, such as an init container that needs the real cluster.
+   */
+  private static final Duration MAX_WAIT = Duration.ofMinutes(5);
+
   private RestartPreflight() {}
 
   /**
@@ -81,14 +87,15 @@ public final class RestartPreflight {
             pod,
             "preflight pod %s is testing the Secrets and ConfigMaps that %s needs"
                 .formatted(preflight.name(), pod));
-    Optional<ObservedPod> test = preflight.pod().filter(one -> isRecent(one, now));
+    Optional<ObservedPod> test = preflight.pod().filter(one -> isYounger(one, MAX_AGE, now));
     if (test.isEmpty()) {
       return Optional.of(running);
     }
 
     Optional<PodProblem> problem = test.get().problemAt(now);
     if (problem.isEmpty()) {
-      return test.get().isServerReady() ? Optional.empty() : Optional.of(running);
+      boolean isStarting = !test.get().isServerReady() && isYounger(test.get(), MAX_WAIT, now);
+      return isStarting ? Optional.of(running) : Optional.empty();
     }
     return problem
         .filter(RestartPreflight::showsMissingObject)
@@ -128,7 +135,7 @@ public final class RestartPreflight {
         .flatMap(pod -> preflight(context, pod).stream())
         .flatMap(preflight -> preflight.created().stream())
         .flatMap(created -> context.observed().preflight().pod(created.ref().name()).stream())
-        .filter(pod -> isRecent(pod, context.now()))
+        .filter(pod -> isYounger(pod, MAX_AGE, context.now()))
         .map(ObservedPod::name)
         .toList();
   }
@@ -160,7 +167,7 @@ public final class RestartPreflight {
         .flatMap(RackStatefulSet::rack);
   }
 
-  private static boolean isRecent(ObservedPod pod, Instant now) {
-    return pod.creationTime().filter(created -> now.isBefore(created.plus(MAX_AGE))).isPresent();
+  private static boolean isYounger(ObservedPod pod, Duration age, Instant now) {
+    return pod.creationTime().filter(created -> now.isBefore(created.plus(age))).isPresent();
   }
 }

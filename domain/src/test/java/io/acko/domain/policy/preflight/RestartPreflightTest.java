@@ -63,8 +63,10 @@ class RestartPreflightTest {
   @CsvSource({
     "READY, , 1,",
     "RUNNING, , 1, PREFLIGHT_RUNNING",
+    "RUNNING, , 5,",
     "ABSENT, , 1, PREFLIGHT_RUNNING",
     "ABSENT, , 4, SUCCESSOR_CANNOT_START",
+    "ABSENT, , 8, SUCCESSOR_CANNOT_START",
     "READY, CreateContainerConfigError, 1, SUCCESSOR_CANNOT_START",
     "ABSENT, ErrImagePull, 1,",
     "READY, , 9, PREFLIGHT_RUNNING"
