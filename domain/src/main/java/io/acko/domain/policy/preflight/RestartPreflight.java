@@ -11,6 +11,7 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.PersistedOperatorState;
@@ -22,15 +23,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs a {@link Preflight} before a pod is restarted without a change, if the pod needs a Secret or
- * a ConfigMap of the user.
+ * Runs a {@link Preflight} before a pod is restarted, if the pod needs a Secret or a ConfigMap of
+ * the user.
  *
  * <p>A pod keeps running after such an object, or one of its keys, has been deleted. Its successor
  * would not start. The operator has no permission to read Secrets, so only the kubelet can find
- * that out.
+ * that out. The preflight of a change is not enough: a revert has none, and a pod may wait for days
+ * for its maintenance window.
  *
- * <p>The pod's spec has run before, so the restart waits only for these objects. If the preflight
- * pod has no room, or fails for another cause, the restart goes ahead.
+ * <p>The pod's spec has run before or had its own preflight, so the restart waits only for these
+ * objects. If the preflight pod has no room, or fails for another cause, the restart goes ahead.
  */
 public final class RestartPreflight {
   /** An older pod is replaced, before the kubelet ends it at its deadline of 10 minutes. */
@@ -147,8 +149,19 @@ public final class RestartPreflight {
   }
 
   private static Optional<Preflight> preflight(ReconcileContext context, ObservedPod pod) {
-    return rackToTest(context.observed(), context.operatorState(), pod)
-        .map(rack -> Preflight.ofRack(context.observed(), rack, context.cache()));
+    ObservedCluster observed = context.observed();
+    return rackToTest(observed, context.operatorState(), pod)
+        .map(rack -> Preflight.ofRack(observed, rack, context.cache()))
+        .filter(test -> isRequested(observed, context.operatorState(), pod) || startsSmall(test));
+  }
+
+  /**
+   * While resources or the placement change, a preflight starts with a full-size pod. That pod
+   * could take the room or the quota that the successor needs, so such a change is not tested
+   * again.
+   */
+  private static boolean startsSmall(Preflight test) {
+    return test.sizes().inOrder().getLast().equals(test.sizes().fullSize());
   }
 
   /** Returns the pod's rack, if the pod waits for a restart that needs this test. */
@@ -157,14 +170,25 @@ public final class RestartPreflight {
     if (!observed.resource().lifecycle().hasPreflight()) {
       return Optional.empty();
     }
-    boolean isRequested =
-        state.operation().filter(run -> run.isPending(pod.name(), pod.uid())).isPresent()
-            || pod.isOnAnyNodeOf(observed.spec().blockedNodes());
     return RackTopology.of(observed)
         .forPod(pod.name())
-        .filter(set -> isRequested || set.isAskedToRestart(pod))
         .filter(set -> SuccessorPod.readsObjectsOfUser(SuccessorCheck.podSpec(set)))
+        .filter(
+            _ ->
+                isRequested(observed, state, pod)
+                    || !PodRevisionComparison.of(observed).isCurrent(pod.name()))
         .flatMap(RackStatefulSet::rack);
+  }
+
+  /** Returns whether the user has requested a restart of the pod without changing it. */
+  private static boolean isRequested(
+      ObservedCluster observed, PersistedOperatorState state, ObservedPod pod) {
+    return state.operation().filter(run -> run.isPending(pod.name(), pod.uid())).isPresent()
+        || pod.isOnAnyNodeOf(observed.spec().blockedNodes())
+        || RackTopology.of(observed)
+            .forPod(pod.name())
+            .filter(set -> set.isAskedToRestart(pod))
+            .isPresent();
   }
 
   private static boolean isYounger(ObservedPod pod, Duration age, Instant now) {

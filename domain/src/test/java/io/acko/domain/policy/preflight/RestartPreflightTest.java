@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The user has requested a restart of all pods, and has changed nothing else. */
+/** Unless a test edits the spec, the user has only requested a restart of all pods. */
 class RestartPreflightTest {
   private static final String POD = "demo-0-2";
   private static final String OPERATION = "{operations: [{kind: PodRestart, id: one}]}";
@@ -84,6 +84,24 @@ class RestartPreflightTest {
     assertThat(new PreflightCleanupPolicy().evaluate(context) instanceof PolicyResult.Apply)
         .as("the preflight pod is deleted")
         .isEqualTo(minutes >= 9);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {}                                                                    | false
+          {image: "aerospike:ce-8.1.2.0"}                                       | true
+          {podSpec: {aerospikeContainer: {resources: {requests: {memory: 9Gi}}}}} | false
+          """)
+  void testsAnOutdatedPodAgainUnlessThatNeedsAFullSizePod(String edit, boolean runs) {
+    ClusterSpec spec = ClusterSpec.read(TestCluster.spec(3).document().overlaidBy(Doc.of(SECRET)));
+    TestCluster cluster = TestCluster.stable(spec);
+    cluster.status(cluster.status().withAppliedSpec(spec.document()));
+    cluster.withSpec(ClusterSpec.read(spec.document().overlaidBy(Doc.of(edit))));
+
+    assertThat(result(cluster.context()).isPresent()).isEqualTo(runs);
   }
 
   @Test
