@@ -143,10 +143,7 @@ public final class SuccessorCheck {
   }
 
   static WaitReason waitFor(Problem obstacle, String description) {
-    String message = description + " is waiting: " + obstacle.message();
-    return new WaitReason(
-        new Problem(obstacle.reason(), obstacle.subject(), message).withAction(obstacle.action()),
-        Optional.of(RECHECK));
+    return WaitReason.of(description, obstacle, RECHECK);
   }
 
   /** Returns whether the answer to {@link #query} shows that a restart must wait. */
@@ -281,8 +278,10 @@ public final class SuccessorCheck {
     for (JsonObject node : successor.possibleNodes()) {
       Reading<KubernetesNodeAddresses> host = addressesOf(observed, PodPlacement.name(node));
       if (resolver.of(pod, host) instanceof Reading.Unknown<String>(String why)) {
+        // A failed read of the Kubernetes node does not show that the node lacks an address.
+        boolean isUnread = host.unknownReason().equals(Optional.of(why));
         return Optional.of(
-            hasNewService(observed, name, now)
+            isUnread || hasNewService(observed, name, now)
                 ? unknown(name, "it has no access address, because " + why)
                 : cannotStart(
                     name,
