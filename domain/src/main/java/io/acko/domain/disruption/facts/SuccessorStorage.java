@@ -168,10 +168,10 @@ record SuccessorStorage(SafetyContext context, String pod) {
 
   /** Returns whether this very pod, and not only an earlier one of its name, was a member. */
   private boolean isInHistory() {
-    return HolderFiles.history(context)
-        .anyMatch(
-            one ->
-                context.uids(List.of(pod)).values().stream().anyMatch(one.pods()::containsValue));
+    Optional<ObservedPod> found = context.pod(pod);
+    return found.isPresent()
+        && HolderFiles.history(context)
+            .anyMatch(snapshot -> snapshot.pods().containsValue(found.get().uid()));
   }
 
   /**
