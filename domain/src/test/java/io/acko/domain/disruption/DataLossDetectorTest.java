@@ -297,6 +297,39 @@ class DataLossDetectorTest {
     assertThat(storage.pvcs().keySet()).isNotEmpty().noneMatch(pvc -> pvc.endsWith("demo-0-3"));
   }
 
+  @ParameterizedTest(name = "{0} restarted unobserved, with a minimum of {1}")
+  @CsvSource({"0 1,1,true", "1,1,false", "0 1,2,false"})
+  void twoPodsMayHaveServedInTurnsIfBothStoppedAndEitherReachesTheMinimum(
+      String restarted, String minimum, boolean reported) {
+    TestCluster cluster = replace(settled(2, 2), restarted).reporting(MINIMUM, minimum);
+
+    assertThat(loss(cluster))
+        .isEqualTo(Optional.of(report(cluster, Kind.OVERWRITTEN, "0 1")).filter(_ -> reported));
+  }
+
+  @ParameterizedTest(name = "the emptied pod has a minimum of {0}")
+  @CsvSource({"2,OVERWRITTEN", "3,RECENT_WRITES"})
+  void emptiedPodMayHaveServedWithoutARestartedPodUnlessItsMinimumWasRaised(
+      String minimum, Kind kind) {
+    TestCluster cluster = settled(3, 2);
+    replaceWithEmptyPod(cluster, "demo-0-0");
+    replace(cluster, "1").pod("demo-0-0").responses().set(MINIMUM, minimum);
+
+    assertThat(loss(cluster)).contains(report(cluster, kind, "0 1"));
+  }
+
+  @Test
+  void consentDoesNotHideTheLossOfAnEarlierIncident() {
+    TestCluster cluster = settled(3, 2).withSpec(TestCluster.changed(spec(3, 2)));
+    pods("1 2").forEach(pod -> replaceWithEmptyPod(cluster, pod));
+    PossibleDataLoss first = loss(cluster.joined("A1").reporting(MIGRATIONS, "7")).orElseThrow();
+    loss(cluster.later(Duration.ofMinutes(1)).joined("A1"));
+
+    cluster.accept(Loss.onlyOn(pods("1 2")), "test");
+
+    assertThat(loss(cluster)).contains(first);
+  }
+
   /** Returns a cluster that became stable some time ago. */
   private static TestCluster settled(int size, int replicas) {
     return stable(size, replicas).later(Duration.ofMinutes(1));
