@@ -4,14 +4,17 @@ import static io.acko.domain.disruption.PersistentClusters.MIGRATIONS;
 import static io.acko.domain.disruption.PersistentClusters.holders;
 import static io.acko.domain.disruption.PersistentClusters.loseVolume;
 import static io.acko.domain.disruption.PersistentClusters.pods;
+import static io.acko.domain.disruption.PersistentClusters.recovered;
 import static io.acko.domain.disruption.PersistentClusters.replaceWithEmptyPod;
 import static io.acko.domain.disruption.PersistentClusters.spec;
 import static io.acko.domain.disruption.PersistentClusters.stable;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.observation.ServerContainerState;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -155,6 +158,57 @@ class RecoveryTrackerTest {
     cluster.joined("A1").reporting("statistics/cluster_size", "4");
 
     assertThat(holdersOf(cluster)).isEqualTo(pods("0 1 2"));
+  }
+
+  @ParameterizedTest(name = "{0} pods before")
+  @CsvSource({"1,0 1,0", "3,0 1 2 3,''"})
+  void podThatJoinsAClusterWithoutPvcsIsAHolderAndOnlyASingleNodeIsASource(
+      int size, String expected, String sources) {
+    TestCluster cluster = TestCluster.stable(size).withSpec(Clusters.spec(size + 1));
+    cluster.addPod("demo-0-" + size, 0, "A1");
+
+    assertThat(holdersOf(cluster.joined("A1").reporting(MIGRATIONS, "7")))
+        .isEqualTo(pods(expected));
+    assertThat(holders(cluster).snapshot().sources())
+        .isEqualTo(sources.isEmpty() ? List.of() : pods(sources));
+  }
+
+  @Test
+  void recordsThatASingleNodeHasPassedToAStoppedPodHaveTwoReplicas() {
+    TestCluster cluster =
+        TestCluster.stable(spec(1, 2), 1).withPvcs().withHistoryUpdated().withSpec(spec(2, 2));
+    cluster.addPod("demo-0-1", 0, "A1").server(ServerContainerState.ENDED);
+    cluster.joined("A1").reporting(MIGRATIONS, "7").reporting("statistics/cluster_size", "2");
+    cluster.reporting("namespace/test/replication-factor", "2");
+
+    assertThat(holdersOf(cluster)).isEqualTo(pods("0 1"));
+    assertThat(holders(cluster).replicas("test")).isEqualTo(2);
+  }
+
+  @Test
+  void formerMemberOnALostNodeDoesNotCountAgainAfterTheRecoveryWhateverTheClocksSay() {
+    TestCluster cluster = stable(4, 2);
+    cluster.pod("demo-0-3").server(ServerContainerState.UNKNOWN);
+    cluster.pod("demo-0-3").createdAt(cluster.now().plus(Duration.ofHours(1)));
+    recovered(cluster, "A1");
+
+    assertThat(holdersOf(cluster)).isEqualTo(pods("0 1 2"));
+  }
+
+  @ParameterizedTest(name = "a recovery: {0}, created {1} minutes from now")
+  @CsvSource({"false,-1,0 1 2 3 4", "true,-1,0 1 2", "true,1,0 1 2 4"})
+  void newPodOnALostNodeMayHaveJoinedUnlessTheClusterHasRecoveredSinceItsCreation(
+      boolean hasRecovered, int minutes, String expected) {
+    TestCluster cluster = stable(4, 2).withSpec(spec(5, 2));
+    if (hasRecovered) {
+      recovered(cluster.without("demo-0-3"), "A1");
+    }
+    cluster
+        .addPod("demo-0-4", 0, "A1")
+        .server(ServerContainerState.UNKNOWN)
+        .createdAt(cluster.now().plus(Duration.ofMinutes(minutes)));
+
+    assertThat(holdersOf(cluster.reporting(MIGRATIONS, "7"))).isEqualTo(pods(expected));
   }
 
   private static List<String> holdersOf(TestCluster cluster) {
