@@ -157,6 +157,19 @@ class ReplacementLossTest {
     assertThat(loss(cluster, POD)).isPresent();
   }
 
+  @Test
+  void lossOfTheStatusDoesNotMakeAClusterLookNewWhileOnlyAnEmptyServerRuns() {
+    TestCluster cluster = crash(crash(filling(RENAMED), POD), "demo-0-1");
+    cluster.reporting("namespace/test/objects", "0");
+    cluster.reporting("namespace/test/master_objects", "0");
+    deleted(cluster);
+
+    cluster.status(ClusterStatus.NONE).withHistoryUpdated();
+
+    assertThat(loss(cluster, POD)).isPresent();
+    assertThat(deleted(cluster)).doesNotContain(POD);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

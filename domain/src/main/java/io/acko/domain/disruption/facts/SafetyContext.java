@@ -227,10 +227,12 @@ public record SafetyContext(
   /**
    * Returns whether the cluster never formed and so has no data. The result is false if any node
    * has records, even if the status has no history. The status may have been lost, and clients can
-   * write to an incomplete cluster.
+   * write to an incomplete cluster. It stays false if all those servers stop, because the history
+   * then names the holders of their records.
    */
   public boolean neverFormed() {
     return operatorState.disruption().lastStable().isEmpty()
+        && operatorState.disruption().holders().isEmpty()
         && observed.resource().status().appliedSpec().isEmpty()
         && NamespaceFacts.recordCounts(this).values().stream().allMatch(count -> count == 0)
         && nodes.stream()
