@@ -79,8 +79,13 @@ public final class HolderFiles {
     SuccessorStorage storage = new SuccessorStorage(context, pod);
     boolean specReads = reads(storage.desired(), namespace, file);
     Optional<ObservedPod> staying = context.pod(pod).filter(one -> !one.terminating());
+    // No server starts without a namespace, as after a manual edit that has damaged the ConfigMap.
+    // Such a pod opens no file, so the spec decides which file its successor reads.
     Optional<Boolean> podReads =
-        staying.flatMap(_ -> storage.running()).map(all -> reads(all, namespace, file));
+        staying
+            .flatMap(_ -> storage.running())
+            .filter(all -> !all.isEmpty())
+            .map(all -> reads(all, namespace, file));
     Reading<Boolean> unknown = new Reading.Unknown<>("the storage of the namespace is changing");
     if (podReads.isEmpty()) {
       return specReads ? new Reading.Known<>(true) : unknown;
