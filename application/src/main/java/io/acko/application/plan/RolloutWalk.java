@@ -201,7 +201,7 @@ final class RolloutWalk {
           new Problem(
               blocker.check().reason(),
               String.join(", ", request.pods()),
-              description + ": " + blocker.message()));
+              blocker.obstacle().after(description + ": ")));
     }
     for (Assessment step : disruption.acceptedStopWrites()) {
       step.breaches(Limit.Outcome.STOPS_WRITES)

@@ -8,7 +8,6 @@ import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.SafetyResult;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
-import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
@@ -40,7 +39,7 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
     SafetyContext cluster = SafetyContext.of(observed, state, now);
     return switch (DisruptionGuard.checkStable(cluster)) {
       case SafetyResult.Unsafe(var blockers) ->
-          new Reading.Unknown<>(LastResort.omit(blockers.getFirst().message()));
+          new Reading.Unknown<>(blockers.getFirst().message());
       case SafetyResult.Safe(String key) ->
           state.disruption().lastStable().filter(last -> last.clusterKey().equals(key)).isPresent()
               ? withAllPartitions(cluster, key)

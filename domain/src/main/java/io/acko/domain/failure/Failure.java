@@ -19,6 +19,11 @@ public sealed interface Failure {
     return reason().kind();
   }
 
+  /** Returns what the user should do if this failure keeps a cluster's spec from being applied. */
+  default Advice advice() {
+    return reason().clusterAdvice();
+  }
+
   /** Returns the {@code Retry-After} delay, if the server sent one. */
   default Optional<Duration> retryAfter() {
     return Optional.empty();
@@ -44,7 +49,6 @@ public sealed interface Failure {
       return violations.stream()
               .limit(MAX_LISTED)
               .map(ValidationFinding::text)
-              .map(LastResort::disarm)
               .collect(Collectors.joining(" | "))
           + (more > 0 ? " | and " + more + " more" : "");
     }
@@ -55,6 +59,14 @@ public sealed interface Failure {
 
   /** A pod does not run; the message names the pod and the container. */
   record PodFailed(FailureReason reason, String message) implements Failure {}
+
+  /** The pod that tests a change has failed or was refused, but a database pod might start. */
+  record Inconclusive(FailureReason reason, String message) implements Failure {
+    @Override
+    public Advice advice() {
+      return reason.clusterAdvice().or(LastResort.SKIP_PREFLIGHT);
+    }
+  }
 
   /** The API server throttled a request. */
   record Throttled(String message, Optional<Duration> retryAfter) implements Failure {

@@ -2,14 +2,15 @@ package io.acko.domain.failure;
 
 import io.acko.domain.api.PublicApi;
 import io.acko.domain.json.ApiEnum;
+import java.util.Optional;
 
 /**
  * Why a reconcile failed, as shown in conditions, events and metrics. The advice in the status, the
  * entry of {@code acko explain} and the row in the reference all derive from a constant.
  *
  * <p>The arguments of each constant are its name in the API, its kind, what has failed, what it
- * means, and what the user should do. If that advice is to inspect a pod, the {@link
- * #clusterAdvice} follows.
+ * means, and what the user should do. If that advice is to inspect a pod, its command and the
+ * {@link #clusterAdvice} follow.
  */
 @PublicApi
 public enum FailureReason implements ApiEnum {
@@ -163,8 +164,9 @@ public enum FailureReason implements ApiEnum {
       FailureKind.TRANSIENT,
       Subject.POD,
       "the image of a container cannot be pulled",
-      "check the image name and imagePullSecrets; kubectl describe pod shows the registry's response",
-      /* clusterAdvice= */ "check the image name and imagePullSecrets"),
+      "check the image name and imagePullSecrets, and read the registry's response in the pod's events",
+      AdviceCommand.DESCRIBE_POD,
+      /* clusterAdvice= */ Advice.of("check the image name and imagePullSecrets")),
   OOM_KILLED(
       "OOMKilled",
       FailureKind.TRANSIENT,
@@ -176,22 +178,25 @@ public enum FailureReason implements ApiEnum {
       FailureKind.TRANSIENT,
       Subject.POD,
       "a volume of a pod cannot be mounted",
-      "check the pod's PVCs, Secrets and ConfigMaps; kubectl describe pod names the volume",
-      /* clusterAdvice= */ "correct the spec" + LastResort.SKIP_PREFLIGHT.text()),
+      "check the pod's PVCs, Secrets and ConfigMaps, and find the volume in the pod's events",
+      AdviceCommand.DESCRIBE_POD,
+      /* clusterAdvice= */ Advice.of("correct the spec").or(LastResort.SKIP_PREFLIGHT)),
   CONTAINER_CRASHED(
       "ContainerCrashed",
       FailureKind.TRANSIENT,
       Subject.POD,
       "a container keeps terminating, and the spec alone does not explain why",
-      "read the container's log with kubectl logs --previous",
-      /* clusterAdvice= */ "correct the spec" + LastResort.SKIP_PREFLIGHT.text()),
+      "read the container's log",
+      AdviceCommand.PREVIOUS_LOG,
+      /* clusterAdvice= */ Advice.of("correct the spec").or(LastResort.SKIP_PREFLIGHT)),
   POD_NOT_STARTED(
       "PodNotStarted",
       FailureKind.TRANSIENT,
       Subject.POD,
       "a pod cannot be scheduled, or a container cannot be created",
-      "run kubectl describe pod for the details",
-      /* clusterAdvice= */ "correct the spec" + LastResort.SKIP_PREFLIGHT.text()),
+      "read the details in the pod's events",
+      AdviceCommand.DESCRIBE_POD,
+      /* clusterAdvice= */ Advice.of("correct the spec").or(LastResort.SKIP_PREFLIGHT)),
   POD_NOT_CREATED(
       "PodNotCreated",
       FailureKind.TRANSIENT,
@@ -320,10 +325,14 @@ public enum FailureReason implements ApiEnum {
   private final Subject subject;
   private final String meaning;
   private final String advice;
-  private final String clusterAdvice;
+  private final Optional<AdviceCommand> command;
+
+  // Advice copies its list.
+  @SuppressWarnings("ImmutableEnumChecker")
+  private final Advice clusterAdvice;
 
   FailureReason(String text, FailureKind kind, Subject subject, String meaning, String advice) {
-    this(text, kind, subject, meaning, advice, advice);
+    this(text, kind, subject, meaning, advice, Optional.empty(), Advice.of(advice));
   }
 
   FailureReason(
@@ -332,12 +341,25 @@ public enum FailureReason implements ApiEnum {
       Subject subject,
       String meaning,
       String advice,
-      String clusterAdvice) {
+      AdviceCommand command,
+      Advice clusterAdvice) {
+    this(text, kind, subject, meaning, advice, Optional.of(command), clusterAdvice);
+  }
+
+  FailureReason(
+      String text,
+      FailureKind kind,
+      Subject subject,
+      String meaning,
+      String advice,
+      Optional<AdviceCommand> command,
+      Advice clusterAdvice) {
     this.text = text;
     this.kind = kind;
     this.subject = subject;
     this.meaning = meaning;
     this.advice = advice;
+    this.command = command;
     this.clusterAdvice = clusterAdvice;
   }
 
@@ -375,13 +397,18 @@ public enum FailureReason implements ApiEnum {
     return advice;
   }
 
+  /** Returns the command that performs the {@link #advice} for a pod, if there is one. */
+  public Optional<AdviceCommand> command() {
+    return command;
+  }
+
   /**
    * Returns the advice for a failed reconcile of a cluster, which is normally {@link #advice}. A
    * pod failure, such as an image that cannot be pulled, comes from the preflight pod that tested
    * the change. That pod is deleted when the breaker opens, so this advice never asks the user to
    * inspect it.
    */
-  public String clusterAdvice() {
+  public Advice clusterAdvice() {
     return clusterAdvice;
   }
 

@@ -217,7 +217,7 @@ public final class RejectionRules {
   }
 
   private static String shortened(String message) {
-    return JsonPrinter.abbreviate(LastResort.disarm(message), MAX_MESSAGE_LENGTH);
+    return JsonPrinter.abbreviate(message, MAX_MESSAGE_LENGTH);
   }
 
   private static Wording wording(FailureReason reason, String start) {

@@ -7,6 +7,7 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupStatus;
 import io.acko.domain.status.ClusterStatus;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -18,7 +19,8 @@ import java.util.stream.Stream;
  * A lost status or a stale cache can therefore delay readiness, but cannot make an empty cluster
  * Ready (ADR 0084).
  */
-public record BootstrapState(Stage stage, String reason, String message) {
+public record BootstrapState(
+    Stage stage, String reason, String message, List<LastResort> lastResorts) {
 
   /**
    * Cluster annotation that ends the bootstrap. Its value must be the cluster's UID, so the
@@ -36,6 +38,14 @@ public record BootstrapState(Stage stage, String reason, String message) {
     RESTORING,
     FAILED,
     ENDED
+  }
+
+  public BootstrapState {
+    lastResorts = List.copyOf(lastResorts);
+  }
+
+  private BootstrapState(Stage stage, String reason, String message) {
+    this(stage, reason, message, List.of());
   }
 
   public boolean hasEnded() {
@@ -152,22 +162,22 @@ public record BootstrapState(Stage stage, String reason, String message) {
         restore
             .filter(one -> one.status().observedGeneration() == one.metadata().generation())
             .map(BackupResource.Restore::status);
-    String detail = status.map(BackupStatus::detail).map(LastResort::disarm).orElse("");
+    String detail = status.map(BackupStatus::detail).orElse("");
     if (status.filter(one -> one.phase() == BackupPhase.FAILED).isPresent()) {
       return new BootstrapState(
           Stage.FAILED,
           "BootstrapFailed",
-          name
-              + " has failed"
-              + detail.replaceFirst("\\.$", "")
-              + LastResort.offer(
-                  "to keep the present data, run: kubectl annotate aerospikecluster %s -n %s %s=%s"
+          name + " has failed" + detail.replaceFirst("\\.$", ""),
+          List.of(
+              new LastResort(
+                  "keep the present data",
+                  "kubectl annotate aerospikecluster %s -n %s %s=%s"
                       .formatted(
                           cluster.key().name(),
                           cluster.key().namespace(),
                           SKIP,
                           cluster.uid().text()),
-                  "the cluster becomes Ready without the records that were not restored"));
+                  "the cluster becomes Ready without the records that were not restored")));
     }
     // The restore is still retried. It is reported as failed anyway, because the cluster has no
     // data and the user most likely has to act.

@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.status.Problem;
@@ -70,36 +71,48 @@ public record NodeOutage(ObservedPod pod, KubernetesNodeHealth node, List<String
     String volumes =
         pvcs.isEmpty() ? "" : ", and no other node can access PVC " + String.join(", ", pvcs);
     return new Problem(
-            Reason.KUBERNETES_NODE_DOWN, pod.name(), pod.name() + ": " + node.text() + volumes)
-        .withAction(action(observed, hasCopiesElsewhere));
+        Reason.KUBERNETES_NODE_DOWN,
+        pod.name(),
+        pod.name() + ": " + node.text() + volumes,
+        advice(observed, hasCopiesElsewhere));
   }
 
-  private String action(ObservedCluster observed, boolean hasCopiesElsewhere) {
+  private Advice advice(ObservedCluster observed, boolean hasCopiesElsewhere) {
     String namespace = observed.resource().key().namespace();
     if (!pvcs.isEmpty()) {
-      return "restore the node"
-          + LastResort.offer(
-              "if the node cannot return, run: kubectl delete -n %s pvc/%s pod/%s"
-                  .formatted(namespace, String.join(" pvc/", pvcs), pod.name()),
-              hasCopiesElsewhere
-                  ? "the pod starts empty, and the other pods must copy its records to it"
-                  : LastResort.LOSES_ONLY_COPIES);
+      return Advice.of("restore the node")
+          .or(
+              new LastResort(
+                  "if the node cannot return, delete the PVCs and the pod",
+                  "kubectl delete -n %s pvc/%s pod/%s"
+                      .formatted(namespace, String.join(" pvc/", pvcs), pod.name()),
+                  hasCopiesElsewhere
+                      ? "the pod starts empty, and the other pods must copy its records to it"
+                      : LastResort.LOSES_ONLY_COPIES));
     }
     String force = "kubectl delete -n " + namespace + " pod " + pod.name() + " --force";
+    String taint =
+        "kubectl taint node %s %s=nodeshutdown:NoExecute"
+            .formatted(node.name(), KubernetesNodeHealth.OUT_OF_SERVICE);
     return switch (node.state()) {
-      case READY, NOT_READY -> "repair the node, or drain it to move the pod";
+      case READY, NOT_READY -> Advice.of("repair the node, or drain it to move the pod");
       case UNREACHABLE ->
           node.outOfService()
-              ? "wait until Kubernetes has removed the pod"
-                  + LastResort.offer(
-                      "if Kubernetes does not remove the pod, run: " + force, TWO_WRITERS)
-              : "restore the node"
-                  + LastResort.offer(
-                      "only if the node cannot return, shut it down and run: kubectl taint node %s %s=nodeshutdown:NoExecute"
-                          .formatted(node.name(), KubernetesNodeHealth.OUT_OF_SERVICE),
-                      TWO_WRITERS);
+              ? Advice.of("wait until Kubernetes has removed the pod")
+                  .or(
+                      new LastResort(
+                          "if Kubernetes does not remove the pod, force its deletion",
+                          force,
+                          TWO_WRITERS))
+              : Advice.of("restore the node")
+                  .or(
+                      new LastResort(
+                          "only if the node cannot return, shut it down and then taint it",
+                          taint,
+                          TWO_WRITERS));
       case DELETED ->
-          "make sure that the machine is shut down, because Kubernetes removes the pod and starts a new one";
+          Advice.of(
+              "make sure that the machine is shut down, because Kubernetes removes the pod and starts a new one");
     };
   }
 

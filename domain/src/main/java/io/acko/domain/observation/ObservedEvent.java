@@ -1,6 +1,5 @@
 package io.acko.domain.observation;
 
-import io.acko.domain.failure.LastResort;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ResourceVersion;
 import java.util.Optional;
@@ -22,11 +21,6 @@ public record ObservedEvent(
    */
   private static final Pattern VARYING =
       Pattern.compile("^\\(combined from similar events\\): | ?\"?\\b[0-9a-f]{64}\\b\"?");
-
-  public ObservedEvent {
-    reason = LastResort.disarm(reason);
-    message = LastResort.disarm(message);
-  }
 
   /** Reads an Event of the core API group. */
   public static ObservedEvent of(JsonObject event) {

@@ -1,7 +1,6 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.failure.FailureReason;
-import io.acko.domain.failure.LastResort;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.Reason;
@@ -84,10 +83,6 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
 
   /** The exit code after SIGKILL. */
   private static final int KILLED = 137;
-
-  public PodProblem {
-    text = LastResort.disarm(text);
-  }
 
   /** Creates a problem for which the status shows the same reason that the circuit breaker gets. */
   public PodProblem(FailureReason reason, String container, String text) {

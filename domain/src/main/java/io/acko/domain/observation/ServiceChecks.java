@@ -19,7 +19,7 @@ import static io.acko.domain.observation.ServiceStatistic.WRITE_TIMEOUTS;
 
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.RunningConfig;
-import io.acko.domain.failure.LastResort;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.spec.ShellWord;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
@@ -194,7 +194,7 @@ final class ServiceChecks {
             pod,
             namespace,
             figure + ", and the clock of " + pods + " differs from the others",
-            "synchronize the clock of the Kubernetes node " + machines,
+            Advice.of("synchronize the clock of the Kubernetes node " + machines),
             now));
   }
 
@@ -283,9 +283,7 @@ final class ServiceChecks {
           Reason.SET_QUOTA,
           storage.fullSets().entrySet().stream()
               .limit(MAX_NAMED_SETS)
-              .map(
-                  set ->
-                      "set " + LastResort.disarm(set.getKey()) + " has reached " + set.getValue())
+              .map(set -> "set " + set.getKey() + " has reached " + set.getValue())
               .collect(Collectors.joining(", ")));
     }
     if (value(SETS) >= MAX_SETS) {
@@ -347,7 +345,7 @@ final class ServiceChecks {
     long dataLeft =
         data.map(limit -> limit - storage.usedPercent().known().orElse(0)).orElse(Long.MAX_VALUE);
     String figure = value(EVICTED) + " were evicted since the server started";
-    String remedy = Reason.RECORDS_EVICTED.action();
+    Advice remedy = Reason.RECORDS_EVICTED.advice();
     if (indexes.isPresent() && indexes.get() - storage.indexesPercent() < dataLeft) {
       figure +=
           ", " + storage.describeIndexes() + ", and evict-indexes-memory-pct is " + indexes.get();
@@ -355,7 +353,8 @@ final class ServiceChecks {
       figure += ", " + usage(storage) + ", and evict-used-pct is " + data.get();
     } else {
       String command = new AdminCommand.EvictionReset(namespace).command().text();
-      remedy = "remove the eviction cutoff with asinfo -v " + ShellWord.of(command);
+      remedy =
+          Advice.of("remove the eviction cutoff in one pod", "asinfo -v " + ShellWord.of(command));
     }
     // The server evicts once per period.
     Duration period =
@@ -397,7 +396,7 @@ final class ServiceChecks {
             Reason.WRITES_DISABLED,
             rise(FORBIDDEN) > 0,
             failed(FORBIDDEN, "writes", parameter),
-            "set " + parameter + " to false",
+            Advice.of("set " + parameter + " to false"),
             HOLD);
       }
     }
@@ -416,11 +415,11 @@ final class ServiceChecks {
    * until they end, so the operator need not remember them.
    */
   private void add(Reason reason, String figure) {
-    faults.add(new ServiceFault(reason, pod, namespace, figure, reason.action(), now));
+    faults.add(new ServiceFault(reason, pod, namespace, figure, reason.advice(), now));
   }
 
   private void hold(Reason reason, boolean seen, String figure) {
-    hold(reason, seen, figure, reason.action(), HOLD);
+    hold(reason, seen, figure, reason.advice(), HOLD);
   }
 
   /**
@@ -428,7 +427,7 @@ final class ServiceChecks {
    * After a restart of the operator, there is no earlier reading to compare with. A fault that the
    * status lists then counts as seen now.
    */
-  private void hold(Reason reason, boolean seen, String figure, String remedy, Duration duration) {
+  private void hold(Reason reason, boolean seen, String figure, Advice remedy, Duration duration) {
     // Requests that failed with an earlier limit say nothing about the present one.
     if (last.isPresent()
         && RequestLimit.of(reason, namespace).stream()

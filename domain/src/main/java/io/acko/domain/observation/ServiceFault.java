@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.failure.Advice;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.Reason;
 import java.time.Instant;
@@ -15,7 +16,7 @@ import java.time.Instant;
  * @param lastSeen when the fault was last observed
  */
 public record ServiceFault(
-    Reason reason, String pod, String namespace, String figure, String remedy, Instant lastSeen) {
+    Reason reason, String pod, String namespace, String figure, Advice remedy, Instant lastSeen) {
   /** Returns whether the namespace or one of its sets is in stop-writes. */
   public boolean stopsWrites() {
     return reason.category() == Category.STOP_WRITES;

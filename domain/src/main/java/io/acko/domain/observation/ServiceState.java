@@ -162,7 +162,7 @@ public record ServiceState(
               if (namespace.stopWritesPods().contains(pod)) {
                 Reason reason = namespace.stopWrites().orElse(Reason.LIMIT_REACHED);
                 stored.add(
-                    new ServiceFault(reason, pod, name, reason.meaning(), reason.action(), now));
+                    new ServiceFault(reason, pod, name, reason.meaning(), reason.advice(), now));
               }
             });
     return stored;

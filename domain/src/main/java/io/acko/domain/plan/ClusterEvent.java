@@ -1,7 +1,6 @@
 package io.acko.domain.plan;
 
 import io.acko.domain.api.PublicApi;
-import io.acko.domain.failure.LastResort;
 
 /**
  * A Kubernetes Event to record on the cluster resource.
@@ -17,11 +16,6 @@ public record ClusterEvent(Severity severity, String reason, String message, Str
   public enum Severity {
     NORMAL,
     WARNING
-  }
-
-  /** Omits destructive advice, because an Event outlasts the situation that the advice was for. */
-  public ClusterEvent {
-    message = LastResort.refer(message);
   }
 
   public static ClusterEvent normal(String reason, String message, String dedupKey) {

@@ -27,7 +27,7 @@ public record WaitReason(Problem problem, Optional<Duration> recheck) {
   public static WaitReason of(String description, Problem obstacle, Duration recheck) {
     String message = description + " is waiting: " + obstacle.message();
     return new WaitReason(
-        new Problem(obstacle.reason(), obstacle.subject(), message).withAction(obstacle.action()),
+        new Problem(obstacle.reason(), obstacle.subject(), message, obstacle.advice()),
         Optional.of(recheck));
   }
 

@@ -167,7 +167,8 @@ public record WriteRetry(
               new Problem(
                   Reason.RECONCILE_ERROR,
                   target,
-                  target + " cannot be written: " + failure.message()));
+                  target + " cannot be written: " + failure.message(),
+                  failure.advice()));
       case StepOutcome _ when backoff.attempts() < REPORTED_ATTEMPTS -> Optional.empty();
       case StepOutcome.Conflict(String message) ->
           Optional.of(

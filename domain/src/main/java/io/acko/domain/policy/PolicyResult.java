@@ -2,10 +2,12 @@ package io.acko.domain.policy;
 
 import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
@@ -68,6 +70,16 @@ public sealed interface PolicyResult {
   /** Returns a wait that is checked again when a watch event arrives. */
   static PolicyResult waitFor(Reason reason, String message) {
     return new Wait(new WaitReason(reason, message, Optional.empty()));
+  }
+
+  /** Returns a wait that offers last resorts, and is checked again when a watch event arrives. */
+  static PolicyResult waitFor(Reason reason, Obstacle obstacle) {
+    return new Wait(new WaitReason(new Problem(reason, "", obstacle), Optional.empty()));
+  }
+
+  /** Returns a wait that offers last resorts, and is checked again after a delay. */
+  static PolicyResult waitFor(Reason reason, Obstacle obstacle, Duration recheck) {
+    return new Wait(new WaitReason(new Problem(reason, "", obstacle), Optional.of(recheck)));
   }
 
   /** Returns a wait that is checked again after a delay. */

@@ -177,6 +177,7 @@ final class OutcomeEvaluator {
         hasChanges(decision, outcomes),
         StepOutcomes.removedPod(decision, outcomes),
         protectionFailure(decision, outcomes),
+        failure(decision.mode(), counted),
         transition.next(),
         stateToPersist(decision, outcomes, transition.next()),
         decision.warnings(),
@@ -184,6 +185,15 @@ final class OutcomeEvaluator {
         now,
         cache,
         PdbClosingCheck.result(decision, outcomes));
+  }
+
+  private static Optional<Failure> failure(ReconcileMode mode, List<StepOutcome> outcomes) {
+    return switch (mode) {
+      case ReconcileMode.Invalid(Failure failure) -> Optional.of(failure);
+      case ReconcileMode.Active _ -> StepOutcomes.failure(outcomes);
+      case ReconcileMode.Deleting _, ReconcileMode.Paused _, ReconcileMode.BreakerBlocked _ ->
+          Optional.empty();
+    };
   }
 
   private static PersistedOperatorState stateToPersist(

@@ -1,5 +1,6 @@
 package io.acko.domain.status;
 
+import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.json.ApiEnum;
 import java.time.temporal.ChronoUnit;
@@ -74,7 +75,7 @@ public record Headline(State state, List<Problem> shown, String message, String 
         failed ? State.FAILED : State.DEGRADED,
         shown,
         shown.stream()
-            .map(problem -> LastResort.omit(problem.message()) + lossTime(problem, status))
+            .map(problem -> problem.message() + lossTime(problem, status))
             .collect(Collectors.joining(". ")),
         data(status));
   }
@@ -133,7 +134,7 @@ public record Headline(State state, List<Problem> shown, String message, String 
    * change, the text starts with that change and its progress.
    */
   public String brief(Optional<ChangeProgress> progress) {
-    if (!action().equals(Optional.of(Problem.AWAIT_CURE))) {
+    if (advice().filter(Advice::awaitsChange).isEmpty()) {
       return shown.isEmpty() || text().length() <= COLUMN_WIDTH
           ? text()
           : message + "; see acko status";
@@ -164,14 +165,14 @@ public record Headline(State state, List<Problem> shown, String message, String 
                     + " servers run in one cluster, but a started pod counts as ready only after the migrations");
   }
 
-  /** Returns what the user can safely do; empty if no action is needed. */
-  public Optional<String> action() {
-    return shown.stream().findFirst().map(Problem::action).map(LastResort::omit);
+  /** Returns what the user should do; empty if no action is needed. */
+  public Optional<Advice> advice() {
+    return shown.stream().findFirst().map(Problem::advice);
   }
 
   /** Returns the message and the action in one line. */
   public String text() {
-    return message + action().map(action -> "; " + action).orElse("");
+    return message + advice().map(advice -> "; " + advice.text()).orElse("");
   }
 
   /**
@@ -208,7 +209,7 @@ public record Headline(State state, List<Problem> shown, String message, String 
   public static List<LastResort> lastResorts(ClusterStatus status) {
     return status.problems().stream()
         .sorted(Comparator.comparing(problem -> !problem.is(Category.NODE)))
-        .flatMap(problem -> problem.lastResorts().stream())
+        .flatMap(problem -> problem.advice().lastResorts().stream())
         .distinct()
         .toList();
   }

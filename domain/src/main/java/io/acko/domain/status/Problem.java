@@ -1,6 +1,7 @@
 package io.acko.domain.status;
 
-import io.acko.domain.failure.LastResort;
+import io.acko.domain.failure.Advice;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.json.ApiEnum;
 import java.util.Collections;
 import java.util.Comparator;
@@ -14,11 +15,11 @@ import java.util.stream.Stream;
  *
  * @param subject the name of the pod, namespace or object; empty for the whole cluster
  * @param message what was observed. It is for people, and no decision reads it
- * @param action the one thing to do about it, which is safe. The message and the action can each be
- *     followed by a {@link LastResort}
+ * @param advice what to do about it
  */
 public record Problem(
-    Reason reason, Severity severity, String subject, String message, String action) {
+    Reason reason, Severity severity, String subject, String message, Advice advice) {
+
   /**
    * Most severe first. A past data loss comes after the other warnings, because it is reported for
    * a day and must not hide a new problem.
@@ -29,9 +30,6 @@ public record Problem(
               problem -> problem.is(Category.DATA_LOSS) && problem.severity == Severity.WARNING)
           .thenComparing(Problem::reason)
           .thenComparing(Problem::subject);
-
-  /** The action while the operator applies an edit that the problem has asked for. */
-  public static final String AWAIT_CURE = "wait, because a change for this is being applied";
 
   /** How urgently a problem needs a person. */
   public enum Severity implements ApiEnum {
@@ -52,9 +50,25 @@ public record Problem(
     }
   }
 
-  /** Creates a problem with the severity and the action of its reason. */
+  /** Creates a problem with the severity of its reason. */
+  public Problem(Reason reason, String subject, String message, Advice advice) {
+    this(reason, reason.category().severity(), subject, message, advice);
+  }
+
+  /** Creates a problem with the severity and the advice of its reason. */
   public Problem(Reason reason, String subject, String message) {
-    this(reason, reason.category().severity(), subject, message, reason.action());
+    this(reason, subject, message, reason.advice());
+  }
+
+  /** Creates a problem with the advice of its reason, and the last resorts of the obstacle. */
+  public Problem(Reason reason, String subject, Obstacle obstacle) {
+    this(
+        reason,
+        subject,
+        obstacle.message(),
+        Advice.of(reason.advice().action())
+            .or(obstacle.lastResorts())
+            .or(reason.advice().lastResorts()));
   }
 
   /** Creates a problem of the whole cluster. */
@@ -103,11 +117,11 @@ public record Problem(
   }
 
   public Problem withSeverity(Severity other) {
-    return new Problem(reason, other, subject, message, action);
+    return new Problem(reason, other, subject, message, advice);
   }
 
-  public Problem withAction(String other) {
-    return new Problem(reason, severity, subject, message, other);
+  public Problem withMessage(String other) {
+    return new Problem(reason, severity, subject, other, advice);
   }
 
   /**
@@ -118,11 +132,6 @@ public record Problem(
     return reason == other.reason
         && subject.equals(other.subject)
         && needsPerson() == other.needsPerson();
-  }
-
-  /** Returns the ways out that the message and the action offer besides the safe action. */
-  public List<LastResort> lastResorts() {
-    return LastResort.in(message + action);
   }
 
   /**
@@ -147,7 +156,12 @@ public record Problem(
             .collect(Collectors.joining(", "));
     return first.message
         + "; "
-        + first.action
+        + first.advice.text()
         + (others.isEmpty() ? "" : " (also see acko status about " + others + ")");
+  }
+
+  /** Like {@link #describe}, for a condition or an Event. It also refers to the last resorts. */
+  public static String report(List<Problem> problems) {
+    return describe(problems) + Collections.min(problems, BY_URGENCY).advice.referral();
   }
 }

@@ -1,8 +1,12 @@
 package io.acko.domain.status;
 
+import io.acko.domain.failure.Advice;
+import io.acko.domain.failure.AdviceCommand;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.json.ApiEnum;
+import io.acko.domain.spec.ClusterKey;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,15 +16,16 @@ import java.util.Optional;
  *
  * <p>The arguments of each constant are its name in the API, its category, what it means, and what
  * the user should do. A pod failure that is also a {@link FailureReason} takes its texts from
- * there. An optional fifth argument documents each {@link LastResort} that a problem offers only in
- * some situations.
+ * there. The action can be followed by its {@link AdviceCommand}, or by each {@link LastResort}
+ * that a problem offers only in some situations.
  */
 public enum Reason implements ApiEnum {
   RECORDS_MAY_BE_LOST(
       "RecordsMayBeLost",
       Category.DATA_LOSS,
       "so many Aerospike nodes lost their storage that some records may have lost all their replicas; this is reported for 24 hours",
-      "check the records and restore missing ones with acko restore --existing-records Keep; this report ends 24 hours after the loss"),
+      "this report ends 24 hours after the loss; check the records, and restore missing ones",
+      AdviceCommand.RESTORE_MISSING_RECORDS),
   RECORDS_MAY_BE_OVERWRITTEN(
       "RecordsMayBeOverwritten",
       Category.DATA_LOSS,
@@ -36,12 +41,12 @@ public enum Reason implements ApiEnum {
       Category.DATA_UNAVAILABLE,
       "the servers refuse all clients, because fewer of them have joined than min-cluster-size requires; this protects the records on the missing pods",
       "bring the missing pods back",
-      LastResort.offer(
-              "if a volume is permanently lost, delete its PVC and its pod",
-              LastResort.LOSES_ONLY_COPIES)
-          + LastResort.offer(
-              "set spec.aerospikeConfig.service.min-cluster-size to 1",
-              "the records of the missing pods read as absent or outdated, and an update of such a record loses data. The protection stays off until you remove the setting")),
+      new LastResort(
+          "if a volume is permanently lost, delete its PVC and its pod",
+          LastResort.LOSES_ONLY_COPIES),
+      new LastResort(
+          "set spec.aerospikeConfig.service.min-cluster-size to 1",
+          "the records of the missing pods read as absent or outdated, and an update of such a record loses data. The protection stays off until you remove the setting")),
   RECORDS_UNAVAILABLE(
       "RecordsUnavailable",
       Category.DATA_UNAVAILABLE,
@@ -120,7 +125,7 @@ public enum Reason implements ApiEnum {
       Category.BOOTSTRAP,
       "the restore of spec.bootstrap has failed, so the cluster may lack its data",
       "fix the cause in the message and retry the AerospikeRestore if its phase is Failed",
-      LastResort.offer(
+      new LastResort(
           "keep the present data with the annotation acko.io/skip-bootstrap",
           "the cluster becomes Ready without the records that were not restored")),
   CLUSTER_NOT_FORMING(
@@ -133,12 +138,12 @@ public enum Reason implements ApiEnum {
       Category.NODE,
       "a pod or its volume is on a Kubernetes node that is not Ready",
       "restore the Kubernetes node",
-      LastResort.offer(
-              "if the Kubernetes node cannot return, shut it down and give it the out-of-service taint",
-              "if the old server still runs, two servers can write to one volume and damage it")
-          + LastResort.offer(
-              "if a volume is permanently lost, delete its PVC and its pod",
-              LastResort.LOSES_ONLY_COPIES)),
+      new LastResort(
+          "if the Kubernetes node cannot return, shut it down and give it the out-of-service taint",
+          "if the old server still runs, two servers can write to one volume and damage it"),
+      new LastResort(
+          "if a volume is permanently lost, delete its PVC and its pod",
+          LastResort.LOSES_ONLY_COPIES)),
   RESTART_FAILED(
       "RestartFailed",
       Category.BLOCKED,
@@ -154,10 +159,11 @@ public enum Reason implements ApiEnum {
       "CapacityThreshold",
       Category.BLOCKED,
       "the Aerospike nodes would evict records that have a TTL. Either they reach an eviction threshold while the pod is away, or an earlier record eviction is repeated when the pod starts",
-      "follow the message"
-          + LastResort.offer(
-              "if the Aerospike namespace is a cache, list it in spec.lifecycle.cacheNamespaces",
-              "the operator no longer protects its records in any change or drain"),
+      Advice.of("follow the message")
+          .or(
+              new LastResort(
+                  "if the Aerospike namespace is a cache, list it in spec.lifecycle.cacheNamespaces",
+                  "the operator no longer protects its records in any change or drain")),
       consent("the evicted records are lost")),
   TOO_MANY_NODES_LOST(
       "TooManyNodesLost",
@@ -170,7 +176,7 @@ public enum Reason implements ApiEnum {
       Category.BLOCKED,
       "an unready pod that is to be removed may hold the last replica of some data",
       "repair the pod",
-      LastResort.offer(
+      new LastResort(
           "continue without a failed pod by raising spec.rackConfig.maxIgnorablePods",
           LastResort.LOSES_ONLY_COPIES)),
   ISOLATED_NODE_HAS_DATA(
@@ -194,18 +200,18 @@ public enum Reason implements ApiEnum {
       Category.BLOCKED,
       "a lost pod has a volume that its old server may still write to, or that the operator may not delete",
       "restore the Kubernetes node",
-      LastResort.offer(
-              "if the Kubernetes node cannot return, shut it down and give it the out-of-service taint",
-              "if the old server still runs, two servers can write to one volume and damage it")
-          + LastResort.offer(
-              "if a volume is permanently lost, delete its PVC and its pod",
-              LastResort.LOSES_ONLY_COPIES)),
+      new LastResort(
+          "if the Kubernetes node cannot return, shut it down and give it the out-of-service taint",
+          "if the old server still runs, two servers can write to one volume and damage it"),
+      new LastResort(
+          "if a volume is permanently lost, delete its PVC and its pod",
+          LastResort.LOSES_ONLY_COPIES)),
   REFILL_REFUSED(
       "RefillRefused",
       Category.BLOCKED,
       "the server of a pod cannot start, but the operator does not empty the pod's storage, because the other pods may not hold every record",
       "follow the message, or cancel the refill by removing spec.operations",
-      LastResort.offer(
+      new LastResort(
           "if a volume is permanently lost, delete its PVC and its pod",
           LastResort.LOSES_ONLY_COPIES)),
   RECORDS_ON_LOST_NODE(
@@ -243,7 +249,7 @@ public enum Reason implements ApiEnum {
       Category.BLOCKED,
       "hibernation would lose index definitions and UDFs, because pods with an older template do not store them on a PVC",
       "unset spec.lifecycle.hibernated, run acko restart and hibernate again",
-      LastResort.offer(
+      new LastResort(
           "set spec.validationPolicy.skipWorkDirValidate: true",
           "the index definitions and UDFs are lost")),
   INSUFFICIENT_NODES(
@@ -282,34 +288,36 @@ public enum Reason implements ApiEnum {
       Category.BLOCKED,
       "a new pod would start on a PVC that an earlier pod left behind",
       "check whether you still need the data on the PVC, and then choose one of the ways out",
-      LastResort.offer("delete the PVC", "its old data is discarded")
-          + LastResort.offer(
-              "allow its reuse with the annotation acko.io/reuse-pvcs",
-              "deleted records can return")),
+      new LastResort("delete the PVC", "its old data is discarded"),
+      new LastResort(
+          "allow its reuse with the annotation acko.io/reuse-pvcs", "deleted records can return")),
   CHANGE_UNSCHEDULABLE(
       "ChangeUnschedulable",
       Category.BLOCKED,
       "the spec is not applied, because a restarted pod could not be scheduled with it",
-      "correct or revert the change, or add the Kubernetes node or the quota that it needs"
-          + LastResort.SKIP_PREFLIGHT.text()),
+      Advice.of(
+              "correct or revert the change, or add the Kubernetes node or the quota that it needs")
+          .or(LastResort.SKIP_PREFLIGHT)),
   SUCCESSOR_CANNOT_START(
       "SuccessorCannotStart",
       Category.BLOCKED,
       "a running pod is not restarted, because its replacement would be refused, or would lack something that it needs to start",
-      "correct the cause that the message names" + LastResort.SKIP_PREFLIGHT.text()),
+      Advice.of("correct the cause that the message names").or(LastResort.SKIP_PREFLIGHT)),
   PREFLIGHT_HAS_NO_ROOM(
       "PreflightHasNoRoom",
       Category.BLOCKED,
       "the spec is not applied, because the Kubernetes nodes or a ResourceQuota have no room for the pod that tests it",
-      "make room for one small pod, and the change continues" + LastResort.SKIP_PREFLIGHT.text()),
+      Advice.of("make room for one small pod, and the change continues")
+          .or(LastResort.SKIP_PREFLIGHT)),
   NO_ELIGIBLE_NODE(
       "NoEligibleNode",
       Category.BLOCKED,
       "a pod must leave a blocked Kubernetes node, but no other node can run it",
-      "fix the cause in the message, or remove the node from spec.k8sNodeBlockList"
-          + LastResort.offer(
-              "if an autoscaler would add a node, set spec.lifecycle.preflight to false",
-              LastResort.SKIP_PREFLIGHT.cost())),
+      Advice.of("fix the cause in the message, or remove the node from spec.k8sNodeBlockList")
+          .or(
+              new LastResort(
+                  "if an autoscaler would add a node, set spec.lifecycle.preflight to false",
+                  LastResort.SKIP_PREFLIGHT.cost()))),
   TEMPLATE_UNAVAILABLE(
       "TemplateUnavailable",
       Category.BLOCKED,
@@ -330,7 +338,7 @@ public enum Reason implements ApiEnum {
       Category.BLOCKED,
       "the operator has never observed the complete cluster, so it does not know whether Aerospike nodes were lost earlier",
       "bring all Aerospike nodes up once",
-      LastResort.offer(
+      new LastResort(
           "delete the failed pod manually", "the pod may hold the last replica of some records")),
   REJECTED_BY_AEROSPIKE(FailureReason.REJECTED_BY_AEROSPIKE, Category.POD),
   OOM_KILLED(FailureReason.OOM_KILLED, Category.POD),
@@ -340,7 +348,8 @@ public enum Reason implements ApiEnum {
       "LivenessProbeFailed",
       Category.POD,
       "the kubelet killed a container, because its liveness probe had failed",
-      "wait for the pod to rejoin; if this repeats, raise its CPU request and read kubectl logs --previous"),
+      "wait for the pod to rejoin; if this repeats, raise its CPU request and read its previous log",
+      AdviceCommand.PREVIOUS_LOG),
   SERVER_CLOSES_CONNECTIONS(
       "ServerClosesConnections",
       Category.POD,
@@ -360,32 +369,38 @@ public enum Reason implements ApiEnum {
       "ContainerKilled",
       Category.POD,
       "a container was killed, and the kubelet reports no lack of memory",
-      "run kubectl describe pod, and check the kernel log of its Kubernetes node"),
+      "check the kernel log of the pod's Kubernetes node, and read the pod's events",
+      AdviceCommand.DESCRIBE_POD),
   STORAGE_DAMAGED(
       "StorageDamaged",
       Category.POD,
       "a data file or device is damaged, or a new device was not erased",
-      "run acko restart NAME --pod POD --refill, which empties the pod only if the others hold every record; erase a new device before its first use"),
+      "erase a new device before its first use; otherwise refill the pod, which empties it only if the others hold every record",
+      AdviceCommand.REFILL_POD),
   STORAGE_MISMATCH(
       "StorageMismatch",
       Category.POD,
       "a data file or device belongs to another namespace, or the devices of a namespace were not written together",
-      "give each namespace the files, devices and volumes that it had; if their content is not needed, run acko restart NAME --pod POD --refill"),
+      "give each namespace the files, devices and volumes that it had; if their content is not needed, refill the pod",
+      AdviceCommand.REFILL_POD),
   STORAGE_FORMAT_UNSUPPORTED(
       "StorageFormatUnsupported",
       Category.POD,
       "a data file or device has a format that this server version cannot read",
-      "return to the image and the write-block-size with which the data was written, or run acko restart NAME --pod POD --refill"),
+      "return to the image and the write-block-size with which the data was written, or refill the pod",
+      AdviceCommand.REFILL_POD),
   STORAGE_TRUNCATED(
       "StorageTruncated",
       Category.POD,
       "a data file or device is smaller than the data that was written to it, so the records at its end are gone from this pod",
-      "run acko restart NAME --pod POD --refill; if no other pod has the records, restore the earlier filesize, so that the server starts with the remaining records"),
+      "if no other pod has the records, restore the earlier filesize, so that the server starts with the remaining records; otherwise refill the pod",
+      AdviceCommand.REFILL_POD),
   INDEX_EXCEEDS_MEMORY(
       "IndexExceedsMemory",
       Category.POD,
       "the server reached a memory limit while it loaded its records, which include deleted ones",
-      "raise the namespace's indexes-memory-budget if it is set, or else the pod's memory or stop-writes-sys-memory-pct; if deleted records are the cause, run acko restart NAME --pod POD --refill"),
+      "raise the namespace's indexes-memory-budget if it is set, or else the pod's memory or stop-writes-sys-memory-pct; if deleted records are the cause, refill the pod",
+      AdviceCommand.REFILL_POD),
   METADATA_DAMAGED(
       "MetadataDamaged",
       Category.POD,
@@ -395,10 +410,12 @@ public enum Reason implements ApiEnum {
       "DataFileInUse",
       Category.POD,
       "a pod does not start, because another server uses one of its data files",
-      "if the server of a force-deleted pod still runs, stop that server; otherwise the volumes of two pods lead to the same directory, and this pod needs a volume with a directory of its own"
-          + LastResort.offer(
-              "to replace the volume, set the reclaim policy of its PersistentVolume to Retain, provide a new PersistentVolume, and delete the pod's PVC and then the pod",
-              "the pod starts empty, and without Retain the other server's files can be deleted too")),
+      Advice.of(
+              "if the server of a force-deleted pod still runs, stop that server; otherwise the volumes of two pods lead to the same directory, and this pod needs a volume with a directory of its own")
+          .or(
+              new LastResort(
+                  "to replace the volume, set the reclaim policy of its PersistentVolume to Retain, provide a new PersistentVolume, and delete the pod's PVC and then the pod",
+                  "the pod starts empty, and without Retain the other server's files can be deleted too"))),
   VOLUME_OUT_OF_SPACE(
       "VolumeOutOfSpace",
       Category.POD,
@@ -413,10 +430,11 @@ public enum Reason implements ApiEnum {
       "DiskFailed",
       Category.POD,
       "the server aborted because it cannot read or write a file or device",
-      "check the disk and the kernel log of the Kubernetes node"
-          + LastResort.offer(
-              "replace the volume by deleting the pod's PVC and then the pod",
-              LastResort.LOSES_ONLY_COPIES)),
+      Advice.of("check the disk and the kernel log of the Kubernetes node")
+          .or(
+              new LastResort(
+                  "replace the volume by deleting the pod's PVC and then the pod",
+                  LastResort.LOSES_ONLY_COPIES))),
   OPEN_FILE_LIMIT_TOO_LOW(
       "OpenFileLimitTooLow",
       Category.POD,
@@ -440,12 +458,14 @@ public enum Reason implements ApiEnum {
       "MemberUnreachable",
       Category.MEMBER,
       "an Aerospike node that had joined the cluster does not respond to the operator",
-      "run kubectl describe pod: failed probes mean that the server hangs or lacks CPU; if no probe has failed, check its Kubernetes node, the network and the NetworkPolicies"),
+      "if its probes fail, the server hangs or lacks CPU; otherwise check its Kubernetes node, the network and the NetworkPolicies. The pod's events show failed probes",
+      AdviceCommand.DESCRIBE_POD),
   MEMBER_LEFT(
       "MemberLeft",
       Category.MEMBER,
       "the pod or the server of an Aerospike node has stopped, and the node has not joined again",
-      "wait for the pod; if it does not return, see kubectl describe pod"),
+      "wait for the pod; if it does not return, read its events",
+      AdviceCommand.DESCRIBE_POD),
   MEMBER_SPLIT(
       "MemberSplit",
       Category.MEMBER,
@@ -471,10 +491,12 @@ public enum Reason implements ApiEnum {
       "PdbDenied",
       Category.OTHER,
       "an admission policy has denied the PDB that blocks pod evictions. The operator needs this PDB for every restart and during migrations",
-      "have this PDB exempted from the policy, and then set the annotation acko.io/force-reconcile=true"
-          + LastResort.offer(
-              "set spec.disablePDB to true",
-              "nothing makes a drain wait, and two drains in a row can lose records")),
+      Advice.of(
+              "have this PDB exempted from the policy, and then set the annotation acko.io/force-reconcile=true")
+          .or(
+              new LastResort(
+                  "set spec.disablePDB to true",
+                  "nothing makes a drain wait, and two drains in a row can lose records"))),
   SEVERAL_PDBS(
       "SeveralPdbs",
       Category.OTHER,
@@ -485,7 +507,7 @@ public enum Reason implements ApiEnum {
       Category.OTHER,
       "a pod has been away for more than 15 minutes, and the other nodes have no room to copy its records, so some records lack a replica",
       "bring the pod back, or add a pod so that the copy fits",
-      LastResort.offer(
+      new LastResort(
           "if a volume is permanently lost, delete its PVC and its pod",
           LastResort.LOSES_ONLY_COPIES)),
   DISRUPTION_OVERDUE(
@@ -497,10 +519,12 @@ public enum Reason implements ApiEnum {
       "DeletionProtected",
       Category.OTHER,
       "the cluster was deleted, but deletion protection keeps it running",
-      "to keep the data, turn off any cascadeDelete, export the resource, delete it again with --cascade=orphan --wait=false, unset spec.lifecycle.deletionProtection and apply the export"
-          + LastResort.offer(
-              "to let the deletion continue, unset spec.lifecycle.deletionProtection",
-              "all pods stop, and the records in memory and on PVCs with cascadeDelete are lost")),
+      Advice.of(
+              "to keep the data, turn off any cascadeDelete, export the resource, delete it again with --cascade=orphan --wait=false, unset spec.lifecycle.deletionProtection and apply the export")
+          .or(
+              new LastResort(
+                  "to let the deletion continue, unset spec.lifecycle.deletionProtection",
+                  "all pods stop, and the records in memory and on PVCs with cascadeDelete are lost"))),
   WRITE_CONFLICT(
       "WriteConflict",
       Category.OTHER,
@@ -525,10 +549,11 @@ public enum Reason implements ApiEnum {
       "RecordsEvicted",
       Category.SERVICE,
       "a namespace that is not in spec.lifecycle.cacheNamespaces has dropped records before their TTL ended",
-      "raise the threshold with spec.enableDynamicConfigUpdate"
-          + LastResort.offer(
-              "if the Aerospike namespace is a cache, list it in spec.lifecycle.cacheNamespaces",
-              "the operator no longer protects its records in any change or drain")),
+      Advice.of("raise the threshold with spec.enableDynamicConfigUpdate")
+          .or(
+              new LastResort(
+                  "if the Aerospike namespace is a cache, list it in spec.lifecycle.cacheNamespaces",
+                  "the operator no longer protects its records in any change or drain"))),
   DEVICE_READ_ERRORS(
       "DeviceReadErrors",
       Category.SERVICE,
@@ -669,10 +694,11 @@ public enum Reason implements ApiEnum {
       "PodUpToDate",
       Category.WAITING,
       "the pod already matches the spec, so a replacement would be identical",
-      "correct the spec"
-          + LastResort.offer(
-              "delete the pod manually",
-              "this loses the records that only this pod holds outside a PVC, or in a data file that the spec no longer uses")),
+      Advice.of("correct the spec")
+          .or(
+              new LastResort(
+                  "delete the pod manually",
+                  "this loses the records that only this pod holds outside a PVC, or in a data file that the spec no longer uses"))),
   POD_HEALTHY(
       "PodHealthy",
       Category.WAITING,
@@ -682,10 +708,11 @@ public enum Reason implements ApiEnum {
       "PodStateUnknown",
       Category.WAITING,
       "it is unknown whether Aerospike is running in the pod, for example because its Kubernetes node is down",
-      "restore the Kubernetes node"
-          + LastResort.offer(
-              "delete the pod once you are sure that Aerospike has stopped",
-              "if the old server still runs, two servers can write to one volume and damage it")),
+      Advice.of("restore the Kubernetes node")
+          .or(
+              new LastResort(
+                  "delete the pod once you are sure that Aerospike has stopped",
+                  "if the old server still runs, two servers can write to one volume and damage it"))),
   WAITING_FOR_LOST_NODE(
       "WaitingForLostNode",
       Category.WAITING,
@@ -696,12 +723,12 @@ public enum Reason implements ApiEnum {
       Category.WAITING,
       "another pod is not ready or is terminating",
       "repair the pod named in the message",
-      LastResort.offer(
-              "continue without a failed pod by raising spec.rackConfig.maxIgnorablePods",
-              LastResort.LOSES_ONLY_COPIES)
-          + LastResort.offer(
-              "if a server hangs, delete its pod",
-              "this loses the records that only this pod holds outside a PVC, or in a data file that the spec no longer uses")),
+      new LastResort(
+          "continue without a failed pod by raising spec.rackConfig.maxIgnorablePods",
+          LastResort.LOSES_ONLY_COPIES),
+      new LastResort(
+          "if a server hangs, delete its pod",
+          "this loses the records that only this pod holds outside a PVC, or in a data file that the spec no longer uses")),
   POD_TERMINATING(
       "PodTerminating",
       Category.WAITING,
@@ -786,7 +813,7 @@ public enum Reason implements ApiEnum {
       "SuccessorUnknown",
       Category.WAITING,
       "a running pod is not restarted, because the operator could not find out whether its replacement would start",
-      "wait, or correct the error that the message names" + LastResort.SKIP_PREFLIGHT.text()),
+      Advice.of("wait, or correct the error that the message names").or(LastResort.SKIP_PREFLIGHT)),
   AWAITING_STABLE_CLUSTER(
       "AwaitingStableCluster",
       Category.WAITING,
@@ -828,7 +855,7 @@ public enum Reason implements ApiEnum {
       Category.WAITING,
       "the replication factor is changing, and its value on a running Aerospike node is unknown",
       "repair the Aerospike node named in the message",
-      LastResort.offer(
+      new LastResort(
           "if a server hangs, delete its pod",
           "this loses the records that only this pod holds outside a PVC, or in a data file that the spec no longer uses")),
   RUNTIME_CONFIG_UNKNOWN(
@@ -855,10 +882,11 @@ public enum Reason implements ApiEnum {
       "BackupInProgress",
       Category.EXPECTED_WAIT,
       "a planned restart, a scale-down or hibernation waits for a running backup or restore, at most until the deadline of its Job",
-      "wait until it has finished"
-          + LastResort.offer(
-              "delete the AerospikeBackup or AerospikeRestore to continue now",
-              "the backup or restore stays incomplete")),
+      Advice.of("wait until it has finished")
+          .or(
+              new LastResort(
+                  "delete the AerospikeBackup or AerospikeRestore to continue now",
+                  "the backup or restore stays incomplete"))),
   EVICTION_WOULD_LOSE_DATA(
       "EvictionWouldLoseData",
       Category.EXPECTED_WAIT,
@@ -944,31 +972,57 @@ public enum Reason implements ApiEnum {
   private final String text;
   private final Category category;
   private final String meaning;
-  private final String action;
-  private final String lastResorts;
+  private final Optional<AdviceCommand> command;
+
+  // Advice and its lists are unmodifiable.
+  @SuppressWarnings("ImmutableEnumChecker")
+  private final Advice advice;
+
+  @SuppressWarnings("ImmutableEnumChecker")
+  private final List<LastResort> occasional;
 
   Reason(FailureReason failure, Category category) {
-    this(failure.text(), category, failure.meaning(), failure.advice());
+    this(
+        failure.text(),
+        category,
+        failure.meaning(),
+        Advice.of(failure.advice()),
+        failure.command());
   }
 
-  Reason(String text, Category category, String meaning, String action) {
-    this(text, category, meaning, action, "");
+  Reason(String text, Category category, String meaning, String action, AdviceCommand command) {
+    this(text, category, meaning, Advice.of(action), Optional.of(command));
   }
 
-  Reason(String text, Category category, String meaning, String action, String lastResorts) {
+  Reason(String text, Category category, String meaning, String action, LastResort... occasional) {
+    this(text, category, meaning, Advice.of(action), occasional);
+  }
+
+  Reason(String text, Category category, String meaning, Advice advice, LastResort... occasional) {
+    this(text, category, meaning, advice, Optional.empty(), occasional);
+  }
+
+  Reason(
+      String text,
+      Category category,
+      String meaning,
+      Advice advice,
+      Optional<AdviceCommand> command,
+      LastResort... occasional) {
     this.text = text;
     this.category = category;
     this.meaning = meaning;
-    this.action = action;
-    this.lastResorts = lastResorts;
+    this.advice = advice;
+    this.command = command;
+    this.occasional = List.of(occasional);
   }
 
-  private static String deleteRecords() {
-    return LastResort.offer("delete records that you do not need", "those records are lost");
+  private static LastResort deleteRecords() {
+    return new LastResort("delete records that you do not need", "those records are lost");
   }
 
-  private static String consent(String cost) {
-    return LastResort.offer(
+  private static LastResort consent(String cost) {
+    return new LastResort(
         "set acko.io/allow-data-loss with the command that acko status shows", cost);
   }
 
@@ -987,14 +1041,25 @@ public enum Reason implements ApiEnum {
     return meaning;
   }
 
-  /** Returns what to do, unless a problem has more precise advice. */
-  public String action() {
-    return action;
+  /** Returns what to do, unless a problem has more precise advice. It has no command. */
+  public Advice advice() {
+    return advice;
   }
 
-  /** Returns the action and all last resorts, for the documentation of this reason. */
-  public String advice() {
-    return action + lastResorts;
+  /** Returns what to do, with the command for this cluster and pod if the reason has one. */
+  public Advice advice(ClusterKey cluster, String pod) {
+    return advice(new AdviceCommand.Names(cluster.name(), cluster.namespace(), pod));
+  }
+
+  private Advice advice(AdviceCommand.Names names) {
+    return command
+        .map(one -> Advice.of(advice.action(), one.text(names)).or(advice.lastResorts()))
+        .orElse(advice);
+  }
+
+  /** Returns the advice with all last resorts, for the documentation of this reason. */
+  public Advice documentation() {
+    return advice(AdviceCommand.Names.ANY).or(occasional);
   }
 
   /** Parses a reason; empty for a reason that only another operator version knows. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
+import io.acko.domain.FullText;
 import io.acko.domain.TestCluster;
 import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.Usage;
@@ -89,7 +90,7 @@ class DataLossOverrideTest {
     assertThat(writes.covers(usage(Limit.USED))).isTrue();
     assertThat(writes.covers(usage(Limit.EVICT_USED))).isFalse();
     assertThat(writes.covers(usage(Limit.POD_MEMORY))).as("the server is killed").isFalse();
-    assertThat(writes.offer(List.of(usage(Limit.EVICT_USED), usage(Limit.USED))))
+    assertThat(FullText.of(writes.offer(List.of(usage(Limit.EVICT_USED), usage(Limit.USED)))))
         .contains("=test:evictions,test:stop-writes@1a", "records are evicted");
     assertThat(consent("").offer(List.of(usage(Limit.USED), usage(Limit.POD_MEMORY)))).isEmpty();
   }

@@ -11,6 +11,7 @@ import io.acko.domain.disruption.checks.SafetyCheck;
 import io.acko.domain.disruption.checks.SafetyResult;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -55,7 +56,8 @@ class DisruptionGuardTest {
     assertThat(((SafetyResult.Unsafe) state).blockers().getFirst())
         .isEqualTo(
             new FailedSafetyCheck(
-                SafetyCheck.NODE_IDS_UNIQUE, "demo-0-0 and demo-0-1 have the same node-id A1"));
+                SafetyCheck.NODE_IDS_UNIQUE,
+                Obstacle.of("demo-0-0 and demo-0-1 have the same node-id A1")));
   }
 
   private static List<SafetyCheck> against(TestCluster cluster, DisruptionRequest request) {

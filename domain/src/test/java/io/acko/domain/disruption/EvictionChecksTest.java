@@ -3,6 +3,7 @@ package io.acko.domain.disruption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
+import io.acko.domain.FullText;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.EvictionChecks;
@@ -120,7 +121,7 @@ class EvictionChecksTest {
             cluster.spec().document().overlaidBy(Doc.of("{lifecycle: {cacheNamespaces: [test]}}")));
 
     assertThat(checks(cluster).evictableMembers(1)).isZero();
-    String refusal = checks(cluster).refusal().orElseThrow();
+    String refusal = checks(cluster).refusal().map(FullText::of).orElseThrow();
     assertThat(checks(cluster.copy().acceptOffer(refusal)).evictableMembers(1)).isOne();
     assertThat(checks(cluster.withSpec(cache)).evictableMembers(1)).isOne();
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
+import io.acko.domain.FullText;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.EvictionChecks;
@@ -43,7 +44,7 @@ class HoldChecksTest {
     cluster.pod(POD).toldToHold(Duration.ZERO);
 
     assertThat(drains(cluster).evictableMembers(1)).isZero();
-    assertThat(drains(cluster).refusal()).isEmpty();
+    assertThat(drains(cluster).refusal().map(FullText::of)).isEmpty();
   }
 
   @Test
@@ -110,7 +111,7 @@ class HoldChecksTest {
     assertThat(blockers).extracting(FailedSafetyCheck::check).containsExactly(check);
     assertThat(blockers.getFirst().message()).contains(words);
     assertThat(drains(cluster).evictableMembers(1)).isZero();
-    assertThat(drains(cluster).refusal().orElseThrow()).contains(words);
+    assertThat(drains(cluster).refusal().map(FullText::of).orElseThrow()).contains(words);
   }
 
   private static TestCluster evicting(String spec) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
+import io.acko.domain.FullText;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.observation.ServerContainerState;
@@ -30,7 +31,7 @@ class MissingDataFilesTest {
 
     assertThat(minimum()).isEqualTo(2);
     assertThat(outage().message()).contains("data file", "demo-0-0, demo-0-1, demo-0-2");
-    assertThat(outage().action()).contains("delete the PVCs", "give up every record");
+    assertThat(FullText.of(outage().advice())).contains("delete the PVCs", "give up every record");
     assertThat(cluster.status().problem(Reason.RECORDS_MAY_BE_LOST)).isPresent();
   }
 
@@ -42,7 +43,9 @@ class MissingDataFilesTest {
     cluster.reconcile();
 
     assertThat(outage().message()).contains("data file");
-    assertThat(outage().action()).startsWith("bring back demo-0-1").doesNotContain("delete");
+    assertThat(FullText.of(outage().advice()))
+        .startsWith("bring back demo-0-1")
+        .doesNotContain("delete");
     assertThat(cluster.status().problem(Reason.RECORDS_MAY_BE_LOST)).isEmpty();
   }
 

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
+import io.acko.domain.FullText;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
@@ -331,7 +332,7 @@ class ReplacementLossTest {
   }
 
   private static Optional<String> loss(TestCluster cluster, String pod) {
-    return ReplacementLoss.of(cluster.safety(), pod);
+    return ReplacementLoss.of(cluster.safety(), pod).map(FullText::of);
   }
 
   /** Returns the pods that the operator deletes first, within some reconciles. */

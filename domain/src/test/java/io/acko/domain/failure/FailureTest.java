@@ -35,7 +35,7 @@ class FailureTest {
   @Test
   void everyReasonIsExplainedInClauses() {
     for (FailureReason reason : FailureReason.values()) {
-      assertThat(List.of(reason.meaning(), reason.advice(), reason.clusterAdvice()))
+      assertThat(List.of(reason.meaning(), reason.advice(), reason.clusterAdvice().text()))
           .allMatch(text -> text.matches("[a-z].*[^.]"));
     }
   }
@@ -45,7 +45,7 @@ class FailureTest {
     assertThat(FailureReason.CONTAINER_CRASHED.advice()).contains("kubectl logs");
     assertThat(FailureReason.values())
         .filteredOn(FailureReason::concernsPod)
-        .noneMatch(reason -> reason.clusterAdvice().contains("kubectl"));
+        .noneMatch(reason -> reason.clusterAdvice().text().contains("kubectl"));
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.LastResort;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.status.RefillPlan;
@@ -35,20 +36,21 @@ public final class BrokenPodRefills {
         : Optional.empty();
   }
 
-  static List<String> check(SafetyContext context) {
+  static List<Obstacle> check(SafetyContext context) {
     ObservedPod pod = target(context);
     for (String name : emptied(context)) {
       // Even if the user accepts data loss, a refill needs another node to copy from.
       if (!PlannedRefills.isReplicated(
           context.nodes(), name, ObservedNamespace::configuredReplicationFactor)) {
         return List.of(
-            "no other Aerospike node reports replicas of namespace %s, so %s keeps its storage; start the other pods"
-                    .formatted(name, pod.name())
-                + LastResort.offer(
+            Obstacle.of(
+                "no other Aerospike node reports replicas of namespace %s, so %s keeps its storage; start the other pods"
+                    .formatted(name, pod.name()),
+                new LastResort(
                     "to give up the records of "
                         + pod.name()
                         + ", delete its PVCs and the pod and restore a backup",
-                    LastResort.LOSES_ONLY_COPIES));
+                    LastResort.LOSES_ONLY_COPIES)));
       }
     }
     // Replacing the pod also empties its emptyDir volumes.
@@ -61,12 +63,15 @@ public final class BrokenPodRefills {
     // While another pod is down, the refill cannot begin even if the user accepts data loss. The
     // message therefore does not offer that choice.
     if (context.nodes().size() < context.members().size()) {
-      return List.copyOf(risks.values());
+      return Obstacle.ofEach(risks.values());
     }
-    List<String> failures = NodeLossChecks.unlessAccepted(context, risks);
+    List<Obstacle> failures = NodeLossChecks.unlessAccepted(context, risks);
     return failures.isEmpty() && !pod.server().isKnownToBeDown()
         ? List.of(
-            "the server of " + pod.name() + " may run; the refill begins when it has failed again")
+            Obstacle.of(
+                "the server of "
+                    + pod.name()
+                    + " may run; the refill begins when it has failed again"))
         : failures;
   }
 

@@ -9,6 +9,7 @@ import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.FullNodes;
 import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.observation.ObservedNamespace;
@@ -49,19 +50,19 @@ public final class CapacityChecks {
    * If a breach is forecast in that time, the usage counts as unknown too, because the breach may
    * disappear without any action by the user.
    */
-  static List<String> checkUsageKnown(SafetyContext context, Reading<List<Assessment>> forecast) {
+  static List<Obstacle> checkUsageKnown(SafetyContext context, Reading<List<Assessment>> forecast) {
     // Another check reports that no node responds.
     if (context.nodes().isEmpty()) {
       return List.of();
     }
     Optional<String> unknown = forecast.unknownReason();
     if (unknown.isPresent()) {
-      return List.of(unknown.get());
+      return List.of(Obstacle.of(unknown.get()));
     }
     if (isRecounting(context)
         && !(checkNoRecordsEvicted(context, forecast).isEmpty()
             && checkCapacity(context, forecast).isEmpty())) {
-      return List.of(RECOUNTING);
+      return List.of(Obstacle.of(RECOUNTING));
     }
     return List.of();
   }
@@ -107,12 +108,12 @@ public final class CapacityChecks {
     return failures;
   }
 
-  static List<String> checkNoRecordsEvicted(
+  static List<Obstacle> checkNoRecordsEvicted(
       SafetyContext context, Reading<List<Assessment>> forecast) {
     return checkNoRecordsEvicted(context, forecast.known().orElse(List.of()));
   }
 
-  static List<String> checkNoRecordsEvicted(SafetyContext context, List<Assessment> assessments) {
+  static List<Obstacle> checkNoRecordsEvicted(SafetyContext context, List<Assessment> assessments) {
     SortedMap<String, String> risks = new TreeMap<>();
     for (Assessment assessment : assessments) {
       assessment
@@ -145,12 +146,12 @@ public final class CapacityChecks {
     return "; if no record has a TTL, remove %s instead".formatted(breach.limit().setting());
   }
 
-  static List<String> checkCapacity(SafetyContext context, Reading<List<Assessment>> forecast) {
+  static List<Obstacle> checkCapacity(SafetyContext context, Reading<List<Assessment>> forecast) {
     return checkCapacity(
         context, forecast.known().orElse(List.of()), !FullNodes.of(context).isEmpty());
   }
 
-  static List<String> checkCapacity(
+  static List<Obstacle> checkCapacity(
       SafetyContext context, List<Assessment> assessments, boolean hasFullNode) {
     for (Assessment assessment : assessments) {
       Collection<Usage> breaches = assessment.breaches(Limit.Outcome.STOPS_WRITES).values();
@@ -158,10 +159,11 @@ public final class CapacityChecks {
           && !assessment.isHeld()
           && !mayStopWrites(context, assessment, hasFullNode)) {
         return List.of(
-            breaches.stream().map(assessment::describe).collect(Collectors.joining("; "))
-                + assessment.holdObstacle().map(why -> " (" + why + ")").orElse("")
-                + "; "
-                + advice(context, assessment, hasFullNode));
+            Obstacle.of(
+                breaches.stream().map(assessment::describe).collect(Collectors.joining("; "))
+                    + assessment.holdObstacle().map(why -> " (" + why + ")").orElse("")
+                    + "; "
+                    + advice(context, assessment, hasFullNode)));
       }
     }
     return List.of();
@@ -173,12 +175,13 @@ public final class CapacityChecks {
    * that is away. All pods need the annotation, because the pod that leaves begins the hold and the
    * other pods end it.
    */
-  static List<String> checkHoldPrepared(SafetyContext context, Reading<List<Assessment>> forecast) {
+  static List<Obstacle> checkHoldPrepared(
+      SafetyContext context, Reading<List<Assessment>> forecast) {
     if (forecast.known().orElse(List.of()).stream().noneMatch(Assessment::isHeld)) {
       return List.of();
     }
     return MigrationHold.unprepared(context).stream()
-        .map(pod -> pod + " does not have the annotation to hold migrations yet")
+        .map(pod -> Obstacle.of(pod + " does not have the annotation to hold migrations yet"))
         .toList();
   }
 
@@ -235,7 +238,7 @@ public final class CapacityChecks {
   /** A full namespace has its own advice in the status, and a second number would contradict it. */
   private static String advice(SafetyContext context, Assessment assessment, boolean hasFullNode) {
     return hasFullNode && context.targetsReturn() && !FullNodes.addsRoom(context)
-        ? Reason.STOP_WRITES.action()
+        ? Reason.STOP_WRITES.advice().action()
         : CapacityFacts.advice(context, assessment);
   }
 }

@@ -6,6 +6,7 @@ import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.LastResort;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
@@ -14,6 +15,7 @@ import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.status.Disruption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,8 +32,8 @@ import java.util.stream.IntStream;
  */
 public final class EvictionChecks {
   private static final String REFUSAL = "It is not safe to drain a Kubernetes node. ";
-  private static final String BY_CONSENT =
-      LastResort.offer(
+  private static final LastResort BY_CONSENT =
+      new LastResort(
           "a consent allows one eviction of a pod. To allow all pod evictions for an Aerospike namespace that is a cache, list it in spec.lifecycle.cacheNamespaces",
           "the operator no longer protects its records in any change or drain");
 
@@ -61,7 +63,7 @@ public final class EvictionChecks {
   }
 
   /** Returns why no member of a stable cluster may be evicted, and what the user can do. */
-  public Optional<String> refusal() {
+  public Optional<Obstacle> refusal() {
     if (DisruptionGuard.stableKey(context).isEmpty() || context.spec().disruptionBudgetDisabled()) {
       return Optional.empty();
     }
@@ -74,12 +76,15 @@ public final class EvictionChecks {
                     && risk.check() != SafetyCheck.MINIMUM_LOWERED)
         // Inexact counts during a bulk load are routine, like migrations, and end by themselves.
         .filter(risk -> risk.check() != SafetyCheck.REPLICAS_COUNTED)
-        .map(
-            risk ->
-                REFUSAL
-                    + "Cause: "
-                    + risk.message()
-                    + (WITHOUT_CONSENT.contains(risk.check()) ? "" : BY_CONSENT));
+        .map(EvictionChecks::explain);
+  }
+
+  private static Obstacle explain(FailedSafetyCheck risk) {
+    List<LastResort> lastResorts = new ArrayList<>(risk.obstacle().lastResorts());
+    if (!WITHOUT_CONSENT.contains(risk.check())) {
+      lastResorts.add(BY_CONSENT);
+    }
+    return new Obstacle(REFUSAL + "Cause: " + risk.message(), lastResorts);
   }
 
   /**
@@ -169,7 +174,7 @@ public final class EvictionChecks {
   private Optional<FailedSafetyCheck> unlessAccepted(SortedMap<String, String> risks, Loss loss) {
     return context.dataLossOverride().failures(risks, _ -> loss).stream()
         .findFirst()
-        .map(message -> new FailedSafetyCheck(SafetyCheck.REPLICA_AVAILABLE, message));
+        .map(obstacle -> new FailedSafetyCheck(SafetyCheck.REPLICA_AVAILABLE, obstacle));
   }
 
   /**

@@ -5,6 +5,8 @@ import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.LastResort;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;
@@ -58,8 +60,8 @@ public final class IncompleteReplicas {
    * Blocks a disruption that would discard a pod's data while that pod may have the only copy of
    * some writes.
    */
-  static List<String> check(SafetyContext context) {
-    List<String> failures = new ArrayList<>();
+  static List<Obstacle> check(SafetyContext context) {
+    List<Obstacle> failures = new ArrayList<>();
     for (String name : NamespaceFacts.names(context)) {
       Optional<String> evidence = evidence(context, name);
       if (evidence.isEmpty() || mayBeStillReplicating(context, name)) {
@@ -69,10 +71,13 @@ public final class IncompleteReplicas {
       Optional<String> remedy = remedy(context, name);
       if (remedy.isPresent()) {
         String targets = String.join(", ", context.targets());
-        String consent = context.dataLossOverride().offer(List.of(name), Loss.UNREPLICATED_WRITES);
+        LastResort consent =
+            context.dataLossOverride().offer(List.of(name), Loss.UNREPLICATED_WRITES);
         failures.add(
-            "namespace %s %s, so some writes may be only on %s, which would not keep them; %s%s"
-                .formatted(name, evidence.get(), targets, remedy.get(), consent));
+            Obstacle.of(
+                "namespace %s %s, so some writes may be only on %s, which would not keep them; %s"
+                    .formatted(name, evidence.get(), targets, remedy.get()),
+                consent));
       }
     }
     return failures;

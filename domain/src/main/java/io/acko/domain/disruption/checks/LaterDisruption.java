@@ -7,6 +7,7 @@ import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.FullNodes;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +61,7 @@ public final class LaterDisruption {
   public List<FailedSafetyCheck> blockers() {
     return Invariants.requiredFor(context.effect()).stream()
         .filter(check -> LASTING.contains(check) && !isResolvedEarlier(check))
-        .flatMap(check -> failures(check).stream().map(text -> new FailedSafetyCheck(check, text)))
+        .flatMap(check -> failures(check).stream().map(one -> new FailedSafetyCheck(check, one)))
         .toList();
   }
 
@@ -80,7 +81,7 @@ public final class LaterDisruption {
         .toList();
   }
 
-  private List<String> failures(SafetyCheck check) {
+  private List<Obstacle> failures(SafetyCheck check) {
     if (check == SafetyCheck.NO_RECORDS_EVICTED) {
       return CapacityChecks.checkNoRecordsEvicted(context, assessments);
     }
@@ -88,10 +89,11 @@ public final class LaterDisruption {
       return CapacityChecks.checkCapacity(context, assessments, hasFullNode());
     }
     if (check == SafetyCheck.NO_STOP_WRITES && capacity.isPresent()) {
-      return CapacityChecks.checkNoStopWrites(
-          context, () -> FullNodes.addsRoom(context, capacity.get().layout()));
+      return Obstacle.ofEach(
+          CapacityChecks.checkNoStopWrites(
+              context, () -> FullNodes.addsRoom(context, capacity.get().layout())));
     }
-    return check.run(context).stream().map(FailedSafetyCheck::message).toList();
+    return check.run(context).stream().map(FailedSafetyCheck::obstacle).toList();
   }
 
   /**

@@ -6,6 +6,7 @@ import io.acko.domain.disruption.facts.LostPods;
 import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -102,7 +103,7 @@ public final class LostPodChecks {
    * maxIgnorablePods} may have excluded the pod, so that the cluster counted as stable without the
    * records on its PVCs.
    */
-  static List<String> checkWasReplicated(SafetyContext context) {
+  static List<Obstacle> checkWasReplicated(SafetyContext context) {
     String pod = context.targets().getFirst();
     SortedMap<String, String> risks = new TreeMap<>();
     for (String name : NamespaceFacts.names(context)) {

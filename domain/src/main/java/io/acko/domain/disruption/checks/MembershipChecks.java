@@ -6,6 +6,7 @@ import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.facts.PodFacts;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.facts.StalledMigrations;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterStableResponse;
@@ -30,12 +31,12 @@ final class MembershipChecks {
 
   private MembershipChecks() {}
 
-  static List<String> checkReachable(SafetyContext context) {
-    List<String> failures = new ArrayList<>();
+  static List<Obstacle> checkReachable(SafetyContext context) {
+    List<Obstacle> failures = new ArrayList<>();
     if (context.members().isEmpty()) {
       String alone = "no other Aerospike node can confirm that the data is replicated";
       if (!context.targetIsDown()) {
-        failures.add(alone);
+        failures.add(Obstacle.of(alone));
       } else {
         failures.addAll(NodeLossChecks.unacceptedLosses(context, alone));
       }
@@ -47,9 +48,10 @@ final class MembershipChecks {
           .ifPresent(
               why ->
                   failures.add(
-                      context.observed().aerospike().nodes().containsKey(member)
-                          ? member + " does not respond: " + why
-                          : member + " was not queried"));
+                      Obstacle.of(
+                          context.observed().aerospike().nodes().containsKey(member)
+                              ? member + " does not respond: " + why
+                              : member + " was not queried")));
     }
     return failures;
   }

@@ -10,6 +10,7 @@ import io.acko.domain.disruption.facts.NamespacePresence;
 import io.acko.domain.disruption.facts.OrphanNodes;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedNamespace;
@@ -139,8 +140,8 @@ final class NamespaceHealthChecks {
    * returns with its data, because its stored records are then only unavailable. Updates can still
    * be lost during that time, so {@link #checkUpdatesKept} must pass too.
    */
-  static List<String> checkReplicaAvailable(SafetyContext context) {
-    List<String> failures =
+  static List<Obstacle> checkReplicaAvailable(SafetyContext context) {
+    List<Obstacle> failures =
         tooFew(context, NamespaceFacts.names(context), ObservedNamespace::replicationFactor);
     return failures.isEmpty() ? checkUpdatesKept(context) : failures;
   }
@@ -150,7 +151,7 @@ final class NamespaceHealthChecks {
    * While the pod with a record is down, another node accepts an update as a new record. When the
    * pod returns, only the version with the higher generation survives (server 8.1.2).
    */
-  private static List<String> checkUpdatesKept(SafetyContext context) {
+  private static List<Obstacle> checkUpdatesKept(SafetyContext context) {
     SortedMap<String, String> risks = new TreeMap<>();
     for (String name : NamespaceFacts.names(context)) {
       if (NamespacePresence.isInSpec(context, name)
@@ -171,7 +172,7 @@ final class NamespaceHealthChecks {
    * Checks that the records survive a hibernation. When all pods stop together, no replica survives
    * unless it is on a PVC.
    */
-  static List<String> checkPersisted(SafetyContext context) {
+  static List<Obstacle> checkPersisted(SafetyContext context) {
     SortedMap<String, String> risks = new TreeMap<>();
     // A running pod delays the deletion of its PVC only until it stops.
     List<String> emptied =
@@ -207,7 +208,7 @@ final class NamespaceHealthChecks {
    * last replicas of any record. Unlike {@link #checkReplicaAvailable}, it uses the configured
    * replication factor and not the effective one.
    */
-  static List<String> checkNodeLosses(SafetyContext context) {
+  static List<Obstacle> checkNodeLosses(SafetyContext context) {
     Set<String> names = NamespaceFacts.names(context);
     if (!names.isEmpty() && NamespacePresence.targetMayHaveOtherNamespaces(context)) {
       names.addAll(ReplicationFactors.of(context.spec()).namespaces());
@@ -219,7 +220,7 @@ final class NamespaceHealthChecks {
    * Reports the namespaces that may lose records without the user's consent, because too few
    * replicas remain or because the spec removes the namespace.
    */
-  private static List<String> tooFew(
+  private static List<Obstacle> tooFew(
       SafetyContext context,
       Set<String> names,
       Function<ObservedNamespace, Reading<Integer>> factor) {
@@ -244,7 +245,7 @@ final class NamespaceHealthChecks {
       }
     }
     return risks.isEmpty() || awaitsOtherNodes(context)
-        ? List.copyOf(risks.values())
+        ? Obstacle.ofEach(risks.values())
         : context
             .dataLossOverride()
             .failures(risks, name -> losses.getOrDefault(name, Loss.RECORDS));

@@ -7,6 +7,7 @@ import io.acko.domain.disruption.facts.PodFacts;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.LastResort;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -34,22 +35,22 @@ import java.util.function.BiPredicate;
 public final class NodeLossChecks {
   private NodeLossChecks() {}
 
-  static List<String> checkHistoryKnown(SafetyContext context) {
+  static List<Obstacle> checkHistoryKnown(SafetyContext context) {
     boolean known =
         context.lastStable().isPresent()
             || (context.members().isEmpty() && unacceptedLosses(context, "").isEmpty());
     return known
         ? List.of()
         : List.of(
-            "the cluster has never been observed stable, so earlier node losses are "
-                + "unknown"
-                + LastResort.offer(
+            Obstacle.of(
+                "the cluster has never been observed stable, so earlier node losses are unknown",
+                new LastResort(
                     "if a pod prevents the cluster from becoming stable, delete that pod manually",
-                    "the pod may hold the last replica of some records"));
+                    "the pod may hold the last replica of some records")));
   }
 
   /** Fails with this message if the targets would lose records without the user's consent. */
-  static List<String> unacceptedLosses(SafetyContext context, String message) {
+  static List<Obstacle> unacceptedLosses(SafetyContext context, String message) {
     SortedMap<String, String> risks = new TreeMap<>();
     for (String name : ServerConfig.namespaceNames(context.spec())) {
       RecordHolders.lossOnStop(context, name).ifPresent(_ -> risks.put(name, message));
@@ -58,7 +59,7 @@ public final class NodeLossChecks {
   }
 
   /** Fails unless the user accepts the loss of the records that are only on the departing pods. */
-  static List<String> unlessAccepted(SafetyContext context, Map<String, String> risks) {
+  static List<Obstacle> unlessAccepted(SafetyContext context, Map<String, String> risks) {
     return context.dataLossOverride().failures(risks, name -> RecordHolders.atRisk(context, name));
   }
 
@@ -267,9 +268,9 @@ public final class NodeLossChecks {
    * a server that runs apart from the cluster, as in a network partition. Those records exist
    * nowhere else, and a restart loses them unless they are stored on a PVC.
    */
-  static List<String> checkIsolatedNodeEmpty(SafetyContext context) {
+  static List<Obstacle> checkIsolatedNodeEmpty(SafetyContext context) {
     ObservedCluster observed = context.observed();
-    List<String> failures = new ArrayList<>();
+    List<Obstacle> failures = new ArrayList<>();
     for (String pod : context.targets()) {
       Optional<String> separation = separation(context, pod);
       if (separation.isEmpty()) {
@@ -279,12 +280,10 @@ public final class NodeLossChecks {
       for (String name : NonPersistentNamespaces.namespaces(context.spec(), observed.names())) {
         if (!context.dataLossOverride().covers(name, loss) && !isEmpty(observed, pod, name)) {
           failures.add(
-              "%s %s and may hold records of namespace %s that no other node has; restore its connection to the other pods%s"
-                  .formatted(
-                      pod,
-                      separation.get(),
-                      name,
-                      context.dataLossOverride().offer(List.of(name), loss)));
+              Obstacle.of(
+                  "%s %s and may hold records of namespace %s that no other node has; restore its connection to the other pods"
+                      .formatted(pod, separation.get(), name),
+                  context.dataLossOverride().offer(List.of(name), loss)));
         }
       }
     }

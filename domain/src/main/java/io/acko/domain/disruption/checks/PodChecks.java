@@ -5,6 +5,7 @@ import io.acko.domain.disruption.facts.OrphanNodes;
 import io.acko.domain.disruption.facts.ReplacementLoss;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.LastResort;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ObjectNames;
@@ -61,7 +62,7 @@ final class PodChecks {
         || pod.isOnAnyNodeOf(context.spec().blockedNodes());
   }
 
-  static List<String> stateKnown(SafetyContext context) {
+  static List<Obstacle> stateKnown(SafetyContext context) {
     return context.targets().stream()
         .filter(
             name ->
@@ -74,24 +75,25 @@ final class PodChecks {
                 context.pod(name).isEmpty()
                         && !context.targetsReturn()
                         && context.facts(name).isNew()
-                    ? name
-                        + " does not exist and its volumes may hold records; let the StatefulSet"
-                        + " create it"
-                        + LastResort.offer(
+                    ? Obstacle.of(
+                        name
+                            + " does not exist and its volumes may hold records; let the StatefulSet create it",
+                        new LastResort(
                             "if " + name + " never ran, delete its PVCs",
-                            LastResort.LOSES_ONLY_COPIES)
-                    : "the state of the Aerospike container in "
-                        + name
-                        + " is unknown"
-                        + context
-                            .pod(name)
-                            .flatMap(ObservedPod::nodeName)
-                            .map(node -> " (Kubernetes node " + node + ")")
-                            .orElse(""))
+                            LastResort.LOSES_ONLY_COPIES))
+                    : Obstacle.of(
+                        "the state of the Aerospike container in "
+                            + name
+                            + " is unknown"
+                            + context
+                                .pod(name)
+                                .flatMap(ObservedPod::nodeName)
+                                .map(node -> " (Kubernetes node " + node + ")")
+                                .orElse("")))
         .toList();
   }
 
-  static List<String> checkLastCopyKept(SafetyContext context) {
+  static List<Obstacle> checkLastCopyKept(SafetyContext context) {
     return context.targets().stream()
         .flatMap(pod -> ReplacementLoss.of(context, pod).stream())
         .toList();
@@ -101,7 +103,7 @@ final class PodChecks {
    * Checks that every pod keeps its index definitions and UDFs on a PVC. Validation checks that in
    * the spec, but a pod may still run a template of the Go operator.
    */
-  static List<String> checkMetadataPersisted(SafetyContext context) {
+  static List<Obstacle> checkMetadataPersisted(SafetyContext context) {
     List<String> without =
         context.topology().pods().stream()
             .filter(name -> !context.spec().skipWorkDirValidate() && losesMetadata(context, name))
@@ -109,13 +111,14 @@ final class PodChecks {
     return without.isEmpty()
         ? List.of()
         : List.of(
-            "index definitions and UDFs would be lost, because the older pod template of "
-                + String.join(", ", without)
-                + " does not store them on the PVC; unset spec.lifecycle.hibernated and run acko"
-                + " restart first"
-                + LastResort.offer(
+            Obstacle.of(
+                "index definitions and UDFs would be lost, because the older pod template of "
+                    + String.join(", ", without)
+                    + " does not store them on the PVC; unset spec.lifecycle.hibernated and run acko"
+                    + " restart first",
+                new LastResort(
                     "set spec.validationPolicy.skipWorkDirValidate: true",
-                    "the index definitions and UDFs are lost"));
+                    "the index definitions and UDFs are lost")));
   }
 
   private static boolean losesMetadata(SafetyContext context, String name) {
@@ -135,8 +138,8 @@ final class PodChecks {
    * that pod and the other ignorable pods of its rack. With a lower limit the cluster would never
    * count as stable, and other checks would wait forever.
    */
-  static List<String> checkUnreadyPodIgnorable(SafetyContext context) {
-    List<String> failures = new ArrayList<>();
+  static List<Obstacle> checkUnreadyPodIgnorable(SafetyContext context) {
+    List<Obstacle> failures = new ArrayList<>();
     for (String name : context.targetIsDown() ? context.targets() : List.<String>of()) {
       Optional<RackStatefulSet> set = context.topology().forPod(name);
       long needed =
@@ -153,36 +156,34 @@ final class PodChecks {
               one -> context.spec().rackConfig().maxIgnorablePods().of(one.replicas()) >= needed)
           .isEmpty()) {
         failures.add(
-            name
-                + " is not ready and may hold the last replica of some records; fix the pod"
-                + LastResort.offer(
+            Obstacle.of(
+                name + " is not ready and may hold the last replica of some records; fix the pod",
+                new LastResort(
                     "if "
                         + name
                         + " cannot be fixed, accept its loss with spec.rackConfig.maxIgnorablePods: "
                         + needed,
-                    LastResort.LOSES_ONLY_COPIES));
+                    LastResort.LOSES_ONLY_COPIES)));
       }
     }
     return failures;
   }
 
-  static List<String> checkOtherPodsReady(SafetyContext context) {
-    List<String> failures = new ArrayList<>(deletedRacks(context));
-    failures.addAll(manualScaleDowns(context));
+  static List<Obstacle> checkOtherPodsReady(SafetyContext context) {
+    List<Obstacle> failures = new ArrayList<>(Obstacle.ofEach(deletedRacks(context)));
+    failures.addAll(Obstacle.ofEach(manualScaleDowns(context)));
     for (String name : context.members()) {
       Optional<ObservedPod> pod = context.pod(name);
       if (pod.isEmpty()) {
-        failures.add(name + " does not exist yet");
+        failures.add(Obstacle.of(name + " does not exist yet"));
       } else if (pod.get().terminating()) {
-        failures.add(name + " is terminating");
+        failures.add(Obstacle.of(name + " is terminating"));
       } else if (pod.get().isJoining()) {
         if (!mayStallJoin(context) && !context.targets().contains(name)) {
-          failures.add(name + " is still joining the cluster or receiving data");
+          failures.add(Obstacle.of(name + " is still joining the cluster or receiving data"));
         }
       } else if (pod.get().server() != ServerContainerState.READY) {
-        String desired = context.revisions().isCurrent(name) ? " is up to date but " : " is ";
-        failures.add(
-            name + desired + "not ready" + problemSuffix(pod.get()) + remedy(context, pod.get()));
+        failures.add(unready(context, pod.get()));
       }
     }
     return failures;
@@ -234,20 +235,26 @@ final class PodChecks {
             || context.targetPods().anyMatch(pod -> pod.server() != ServerContainerState.ABSENT));
   }
 
-  /** Names the user's action for an unready pod that the operator cannot safely repair. */
-  private static String remedy(SafetyContext context, ObservedPod pod) {
+  /** Describes an unready pod, with the user's action if the operator cannot safely repair it. */
+  private static Obstacle unready(SafetyContext context, ObservedPod pod) {
+    boolean isCurrent = context.revisions().isCurrent(pod.name());
+    String message =
+        pod.name()
+            + (isCurrent ? " is up to date but " : " is ")
+            + "not ready"
+            + problemSuffix(pod);
     if (pod.server() == ServerContainerState.ABSENT
         && pod.awaitsNode()
         && pod.problem().isPresent()) {
-      return "; "
-          + PendingPods.remedy(pod)
-          + (context.isIgnorable(pod.name()) ? PendingPods.offerToIgnore(pod.name()) : "");
+      return new Obstacle(
+          message + "; " + PendingPods.remedy(pod),
+          context.isIgnorable(pod.name())
+              ? List.of(PendingPods.offerToIgnore(pod.name()))
+              : List.of());
     }
-    return context.targetIsDown()
-            && !context.revisions().isCurrent(pod.name())
-            && pod.server() != ServerContainerState.UNKNOWN
-        ? PendingPods.offerToDelete(pod.name())
-        : "";
+    return context.targetIsDown() && !isCurrent && pod.server() != ServerContainerState.UNKNOWN
+        ? Obstacle.of(message, PendingPods.offerToDelete(pod.name()))
+        : Obstacle.of(message);
   }
 
   /**

@@ -3,6 +3,7 @@ package io.acko.domain.disruption.checks;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.status.Reason;
 import java.util.ArrayList;
@@ -52,11 +53,12 @@ public enum SafetyCheck {
    */
   TARGET_UNHEALTHY(Reason.POD_HEALTHY, NodeLossChecks::checkTargetUnhealthy),
   /** It is known whether the target's server container is running. */
-  STATE_KNOWN(Reason.POD_STATE_UNKNOWN, PodChecks::stateKnown),
+  STATE_KNOWN(Reason.POD_STATE_UNKNOWN, new WithLastResorts(PodChecks::stateKnown)),
   /** The successor of a broken pod reads the data files that have the last copy of a record. */
-  LAST_COPY_KEPT(Reason.RECORDS_ON_BROKEN_POD, PodChecks::checkLastCopyKept),
+  LAST_COPY_KEPT(Reason.RECORDS_ON_BROKEN_POD, new WithLastResorts(PodChecks::checkLastCopyKept)),
   /** An unready pod may hold the last replica, so removing it requires {@code maxIgnorablePods}. */
-  UNREADY_POD_IGNORABLE(Reason.UNREADY_POD_MAY_HOLD_DATA, PodChecks::checkUnreadyPodIgnorable),
+  UNREADY_POD_IGNORABLE(
+      Reason.UNREADY_POD_MAY_HOLD_DATA, new WithLastResorts(PodChecks::checkUnreadyPodIgnorable)),
   /** The server of a lost pod does not respond and is not a member of the cluster. */
   LOST_SERVER_GONE(Reason.LOST_SERVER_STILL_RUNNING, LostPodChecks::checkServerGone),
   /** The replacement of a lost pod gets no volume that the old server may still write to. */
@@ -64,9 +66,9 @@ public enum SafetyCheck {
   /** The Kubernetes node has been lost for {@code replaceLostPodsAfter}. */
   LOST_LONG_ENOUGH(Reason.WAITING_FOR_LOST_NODE, LostPodChecks::checkLostLongEnough),
   /** Before a broken pod is emptied, the other nodes have a current copy of all its records. */
-  OTHERS_HOLD_RECORDS(Reason.REFILL_REFUSED, BrokenPodRefills::check),
+  OTHERS_HOLD_RECORDS(Reason.REFILL_REFUSED, new WithLastResorts(BrokenPodRefills::check)),
   /** Every other server is ready and not terminating. */
-  OTHER_PODS_READY(Reason.POD_NOT_READY, PodChecks::checkOtherPodsReady),
+  OTHER_PODS_READY(Reason.POD_NOT_READY, new WithLastResorts(PodChecks::checkOtherPodsReady)),
   /** Pods that were scaled down no longer exist, and no finalizer keeps a force-deleted target. */
   REMOVED_PODS_GONE(Reason.POD_TERMINATING, PodChecks::checkRemovedPodsGone),
   /**
@@ -75,7 +77,8 @@ public enum SafetyCheck {
    */
   MIN_TWO_NODES(Reason.TOO_FEW_SERVERS, PodChecks::checkMinTwoNodes),
   /** Every Aerospike node responds. */
-  NODES_REACHABLE(Reason.AEROSPIKE_UNREACHABLE, MembershipChecks::checkReachable),
+  NODES_REACHABLE(
+      Reason.AEROSPIKE_UNREACHABLE, new WithLastResorts(MembershipChecks::checkReachable)),
   /** Node IDs are unique. Two nodes with the same ID are both excluded from the cluster. */
   NODE_IDS_UNIQUE(Reason.DUPLICATE_NODE_ID, MembershipChecks::ids),
   /** Every node reports the expected cluster size. */
@@ -111,34 +114,40 @@ public enum SafetyCheck {
    * A replica of every record remains or returns from a PVC, or the user accepts data loss in that
    * namespace.
    */
-  REPLICA_AVAILABLE(Reason.LAST_REPLICA, NamespaceHealthChecks::checkReplicaAvailable),
+  REPLICA_AVAILABLE(
+      Reason.LAST_REPLICA, new WithLastResorts(NamespaceHealthChecks::checkReplicaAvailable)),
   /** If a full node has missed writes, the disruption does not discard their only copy. */
-  REPLICAS_COMPLETE(Reason.REPLICAS_INCOMPLETE, IncompleteReplicas::check),
+  REPLICAS_COMPLETE(Reason.REPLICAS_INCOMPLETE, new WithLastResorts(IncompleteReplicas::check)),
   /** Every node reports the figures that the forecast needs. */
   USAGE_KNOWN(Reason.USAGE_UNKNOWN, CapacityChecks::checkUsageKnown),
   /** No node evicts records while the pods are away or start, or the user accepts data loss. */
   NO_RECORDS_EVICTED(Reason.CAPACITY_THRESHOLD, CapacityChecks::checkNoRecordsEvicted),
   /** Every namespace is stored on PVCs, or the user accepts data loss in it. */
-  DATA_PERSISTED(Reason.DATA_NOT_PERSISTED, NamespaceHealthChecks::checkPersisted),
+  DATA_PERSISTED(
+      Reason.DATA_NOT_PERSISTED, new WithLastResorts(NamespaceHealthChecks::checkPersisted)),
   /** Every pod stores index definitions and UDFs on the PVC from which its successor reads them. */
-  METADATA_PERSISTED(Reason.METADATA_NOT_PERSISTED, PodChecks::checkMetadataPersisted),
+  METADATA_PERSISTED(
+      Reason.METADATA_NOT_PERSISTED, new WithLastResorts(PodChecks::checkMetadataPersisted)),
 
   /** The pods that need no restart are Ready with all their containers. */
   UPDATED_PODS_READY(Reason.UPDATED_POD_NOT_READY, PodChecks::checkUpdatedPodsReady),
   /** The user has approved the canary pod, if the spec requires an approval. */
   CANARY_APPROVED(Reason.AWAITING_CANARY_APPROVAL, CanaryRollout::checkApproved),
   /** The cluster has been stable before, so later node losses are known. */
-  LOSS_HISTORY_KNOWN(Reason.NODE_HISTORY_UNKNOWN, NodeLossChecks::checkHistoryKnown),
+  LOSS_HISTORY_KNOWN(
+      Reason.NODE_HISTORY_UNKNOWN, new WithLastResorts(NodeLossChecks::checkHistoryKnown)),
   /** Fewer nodes are lost, including the target, than the replication factor. */
   LOSSES_BELOW_REPLICATION_FACTOR(
-      Reason.TOO_MANY_NODES_LOST, NamespaceHealthChecks::checkNodeLosses),
+      Reason.TOO_MANY_NODES_LOST, new WithLastResorts(NamespaceHealthChecks::checkNodeLosses)),
   /**
    * The number of nodes lost since the cluster was last stable is below the number of replicas that
    * each record had at that time.
    */
-  WAS_REPLICATED(Reason.RECORDS_ON_LOST_NODE, LostPodChecks::checkWasReplicated),
+  WAS_REPLICATED(
+      Reason.RECORDS_ON_LOST_NODE, new WithLastResorts(LostPodChecks::checkWasReplicated)),
   /** A target that formed a separate cluster holds no data that a restart would lose. */
-  ISOLATED_NODE_EMPTY(Reason.ISOLATED_NODE_HAS_DATA, NodeLossChecks::checkIsolatedNodeEmpty),
+  ISOLATED_NODE_EMPTY(
+      Reason.ISOLATED_NODE_HAS_DATA, new WithLastResorts(NodeLossChecks::checkIsolatedNodeEmpty)),
   /** Enough nodes remain for the replication factor and {@code min-cluster-size}. */
   ENOUGH_NODES(Reason.INSUFFICIENT_NODES, NamespaceHealthChecks::checkEnoughNodes),
   /**
@@ -164,22 +173,30 @@ public enum SafetyCheck {
    */
   NO_BACKUP_RUNNING(Reason.BACKUP_IN_PROGRESS, BackupChecks::checkNoneRunning);
 
+  /** A check whose failures can offer last resorts. The other checks return only messages. */
+  private record WithLastResorts(Function<SafetyContext, List<Obstacle>> obstacles) {}
+
   private final Reason reason;
 
   // A reference to a static method has no state.
   @SuppressWarnings("ImmutableEnumChecker")
-  private final BiFunction<SafetyContext, Reading<List<Assessment>>, List<String>> blockers;
+  private final BiFunction<SafetyContext, Reading<List<Assessment>>, List<Obstacle>> blockers;
 
   private final boolean needsForecast;
 
-  SafetyCheck(Reason reason, Function<SafetyContext, List<String>> blockers) {
+  SafetyCheck(Reason reason, Function<SafetyContext, List<String>> messages) {
+    this(reason, new WithLastResorts(messages.andThen(Obstacle::ofEach)));
+  }
+
+  SafetyCheck(Reason reason, WithLastResorts check) {
     this.reason = reason;
-    this.blockers = (context, _) -> blockers.apply(context);
+    this.blockers = (context, _) -> check.obstacles().apply(context);
     this.needsForecast = false;
   }
 
   SafetyCheck(
-      Reason reason, BiFunction<SafetyContext, Reading<List<Assessment>>, List<String>> blockers) {
+      Reason reason,
+      BiFunction<SafetyContext, Reading<List<Assessment>>, List<Obstacle>> blockers) {
     this.reason = reason;
     this.blockers = blockers;
     this.needsForecast = true;
@@ -209,7 +226,7 @@ public enum SafetyCheck {
   private List<FailedSafetyCheck> failures(
       SafetyContext context, Reading<List<Assessment>> forecast) {
     return blockers.apply(context, forecast).stream()
-        .map(text -> new FailedSafetyCheck(this, text))
+        .map(obstacle -> new FailedSafetyCheck(this, obstacle))
         .toList();
   }
 

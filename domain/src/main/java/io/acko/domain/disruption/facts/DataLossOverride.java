@@ -4,6 +4,7 @@ import io.acko.domain.api.PersistedKey;
 import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.failure.LastResort;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
@@ -212,25 +213,42 @@ public record DataLossOverride(
 
   /** Returns the message fragment that explains how to accept this loss in these namespaces. */
   public String hint(Collection<String> namespaces, Loss loss) {
-    return hint(
-        loss.equals(Loss.STOPPED_WRITES) ? "that writes stop" : DATA_LOSS, namespaces, _ -> loss);
+    return "to accept %s%s, run: %s"
+        .formatted(outcome(loss), staleValue(), command(namespaces, _ -> loss));
   }
 
-  /** Returns the {@link #hint} as a last resort, for a message of the status. */
-  public String offer(Collection<String> namespaces, Loss loss) {
-    return LastResort.offer(hint(namespaces, loss), cost(namespaces, _ -> loss));
+  /** Returns the last resort of accepting this loss in these namespaces. */
+  public LastResort offer(Collection<String> namespaces, Loss loss) {
+    return offer(outcome(loss), namespaces, _ -> loss);
   }
 
   /**
-   * Returns the offer to accept the loss at the first of these limits. The text is empty if the
+   * Returns the offer to accept the loss at the first of these limits. The list is empty if the
    * user cannot accept one of the limits, because the change would still wait after the consent.
    */
-  public String offer(List<Usage> limits) {
+  public List<LastResort> offer(List<Usage> limits) {
     if (limits.stream().anyMatch(limit -> lossAt(limit).isEmpty())) {
-      return "";
+      return List.of();
     }
     Usage first = limits.getFirst();
-    return offer(List.of(first.namespace()), lossAt(first).orElseThrow());
+    return List.of(offer(List.of(first.namespace()), lossAt(first).orElseThrow()));
+  }
+
+  private LastResort offer(
+      String outcome, Collection<String> namespaces, Function<String, Loss> loss) {
+    return new LastResort(
+        "accept " + outcome + staleValue(), command(namespaces, loss), cost(namespaces, loss));
+  }
+
+  private static String outcome(Loss loss) {
+    return loss.equals(Loss.STOPPED_WRITES) ? "that writes stop" : DATA_LOSS;
+  }
+
+  /** Returns a remark if the annotation is set for another change, or else the empty string. */
+  private String staleValue() {
+    return value.isEmpty() || !entries().isEmpty()
+        ? ""
+        : " (the annotation's current value lacks the ID of this change)";
   }
 
   private static String cost(Collection<String> namespaces, Function<String, Loss> loss) {
@@ -245,7 +263,7 @@ public record DataLossOverride(
    * <p>A loss that names pods replaces the pods of an earlier consent. Otherwise one consent for
    * pod 1 and another for pod 2 would add up to the loss of both, which no message has described.
    */
-  private String hint(String outcome, Collection<String> namespaces, Function<String, Loss> loss) {
+  private String command(Collection<String> namespaces, Function<String, Loss> loss) {
     Set<String> all = new TreeSet<>(entries());
     for (String name : namespaces) {
       Loss offered = loss.apply(name);
@@ -254,18 +272,9 @@ public record DataLossOverride(
       }
       all.addAll(offered.entries(name));
     }
-    String ignored =
-        value.isEmpty() || !entries().isEmpty()
-            ? ""
-            : " (the annotation's current value lacks the ID of this change)";
-    return "to accept %s%s, run: kubectl annotate --overwrite -n %s asc %s %s=%s"
+    return "kubectl annotate --overwrite -n %s asc %s %s=%s"
         .formatted(
-            outcome,
-            ignored,
-            cluster.namespace(),
-            cluster.name(),
-            ANNOTATION,
-            ShellWord.of(value(all, changeId)));
+            cluster.namespace(), cluster.name(), ANNOTATION, ShellWord.of(value(all, changeId)));
   }
 
   private static boolean namesPod(String entry, String namespace) {
@@ -274,19 +283,20 @@ public record DataLossOverride(
   }
 
   /**
-   * Returns one message that lists the risks that the user has not accepted; empty if all are
+   * Returns one obstacle that lists the risks that the user has not accepted; empty if all are
    * accepted.
    *
    * @param risks a description of the possible loss, by namespace
    * @param loss returns what that description asks the user to accept, for a namespace
    */
-  public List<String> failures(Map<String, String> risks, Function<String, Loss> loss) {
+  public List<Obstacle> failures(Map<String, String> risks, Function<String, Loss> loss) {
     List<String> names =
         risks.keySet().stream().filter(name -> !covers(name, loss.apply(name))).toList();
     return names.isEmpty()
         ? List.of()
         : List.of(
-            names.stream().map(risks::get).distinct().collect(Collectors.joining("; "))
-                + LastResort.offer(hint(DATA_LOSS, names, loss), cost(names, loss)));
+            Obstacle.of(
+                names.stream().map(risks::get).distinct().collect(Collectors.joining("; ")),
+                offer(DATA_LOSS, names, loss)));
   }
 }

@@ -1,6 +1,7 @@
 package io.acko.domain.disruption.facts;
 
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
+import io.acko.domain.failure.Obstacle;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -21,7 +22,7 @@ public final class ReplacementLoss {
    * Returns the message that describes the loss and the way out; empty if the replacement loses no
    * last copy, or if the user has accepted that.
    */
-  public static Optional<String> of(SafetyContext cluster, String pod) {
+  public static Optional<Obstacle> of(SafetyContext cluster, String pod) {
     // The records of a lost volume are out of reach, whether or not the pod is replaced.
     if (cluster.neverFormed()
         || cluster.facts(pod).data() == PodFacts.Data.NONE

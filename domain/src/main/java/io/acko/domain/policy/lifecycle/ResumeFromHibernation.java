@@ -6,11 +6,11 @@ import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.failure.LastResort;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.StartFailures;
-import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -109,56 +109,66 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   }
 
   /**
-   * Returns advice for a pod that cannot be scheduled, or empty text. Such a pod keeps the cluster
-   * from becoming stable, even if it was not a member before the hibernation.
+   * Describes the wait once all members are back, with advice for a pod that cannot be scheduled.
+   * Such a pod keeps the cluster from becoming stable, even if it was not a member before the
+   * hibernation.
    */
-  private String unscheduled() {
+  private Obstacle unstable() {
+    String message = "All members are back, waiting for the cluster to become stable";
     return context.observed().pods().stream()
         .filter(pod -> pod.awaitsNode() && pod.isFailing())
         .findFirst()
-        .map(pod -> "; " + PendingPods.remedy(pod) + PendingPods.offerToIgnore(pod.name()))
-        .orElse("");
+        .map(
+            pod ->
+                Obstacle.of(
+                    message + "; " + PendingPods.remedy(pod),
+                    PendingPods.offerToIgnore(pod.name())))
+        .orElse(Obstacle.of(message));
   }
 
   private PolicyResult waiting(List<String> missing) {
-    String what =
+    Obstacle what =
         missing.isEmpty()
-            ? "All members are back, waiting for the cluster to become stable" + unscheduled()
-            : "The cluster accepts clients only after all pods are back. Waiting for: "
-                + missing.stream().map(this::describe).collect(Collectors.joining(", "))
-                + remedy(missing);
-    return new PolicyResult.Wait(
-        new WaitReason(Reason.RESUMING, what, mayLose() ? Optional.of(RECHECK) : Optional.empty()));
+            ? unstable()
+            : remedy(missing)
+                .after(
+                    "The cluster accepts clients only after all pods are back. Waiting for: "
+                        + missing.stream().map(this::describe).collect(Collectors.joining(", ")));
+    return mayLose()
+        ? PolicyResult.waitFor(Reason.RESUMING, what, RECHECK)
+        : PolicyResult.waitFor(Reason.RESUMING, what);
   }
 
-  private String remedy(List<String> missing) {
+  private Obstacle remedy(List<String> missing) {
     List<ObservedPod> failing =
         missing.stream()
             .flatMap(name -> context.observed().pod(name).stream())
             .filter(ObservedPod::isFailing)
             .toList();
     if (failing.isEmpty()) {
-      return "";
+      return Obstacle.of("");
     }
     String repair = "; " + PendingPods.remedy(failing.getFirst());
     if (mayLose()) {
-      return repair
-          + "; the cluster resumes without %s once the other pods have started"
-              .formatted(String.join(", ", givenUp()));
+      return Obstacle.of(
+          repair
+              + "; the cluster resumes without %s once the other pods have started"
+                  .formatted(String.join(", ", givenUp())));
     }
     DataLossOverride override = DataLossOverride.of(context.resource());
     // To allow data loss, the user needs a change ID that only this message shows. If the
     // annotation already has a value, the user is trying to allow the loss, so the message always
     // includes the ID.
     if (override.value().isEmpty() && !mayNeedDataLoss(missing)) {
-      return repair;
+      return Obstacle.of(repair);
     }
-    return repair
-        + LastResort.offer(
-            override.hint(ServerConfig.namespaceNames(context.spec()), Loss.onlyOn(givenUp())),
-            "the cluster resumes without the records of "
-                + String.join(", ", givenUp())
-                + MinClusterSize.outageWithout(context.safety(), givenUp()));
+    LastResort consent =
+        override.offer(ServerConfig.namespaceNames(context.spec()), Loss.onlyOn(givenUp()));
+    String cost =
+        "the cluster resumes without the records of "
+            + String.join(", ", givenUp())
+            + MinClusterSize.outageWithout(context.safety(), givenUp());
+    return Obstacle.of(repair, new LastResort(consent.step(), consent.command(), cost));
   }
 
   /**

@@ -6,7 +6,6 @@ import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
-import io.acko.domain.failure.LastResort;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.PreflightPodManifest;
@@ -134,9 +133,7 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
       return outcome;
     }
 
-    return new StepOutcome.Failed(
-        new Failure.Rejected(
-            failure.reason(), failure.message() + LastResort.SKIP_PREFLIGHT.text()));
+    return new StepOutcome.Failed(new Failure.Inconclusive(failure.reason(), failure.message()));
   }
 
   private static List<Preflight> ofUntested(ObservedCluster observed, ComputationCache cache) {
@@ -484,11 +481,9 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
         .filter(_ -> skipReason().isEmpty() && !isReported(now))
         .map(
             problem ->
-                new Failure.PodFailed(
-                    problem.reason(),
-                    FAILED
-                        + describe(problem)
-                        + (isInconclusive(problem) ? LastResort.SKIP_PREFLIGHT.text() : "")));
+                isInconclusive(problem)
+                    ? new Failure.Inconclusive(problem.reason(), FAILED + describe(problem))
+                    : new Failure.PodFailed(problem.reason(), FAILED + describe(problem)));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.acko.domain.policy.preflight;
 
+import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.policy.PolicyResult;
@@ -65,16 +66,18 @@ public final class PreflightResultPolicy implements ReconcilePolicy {
    * database pod might not be created again.
    */
   private static PolicyResult noRoom(String shortage) {
+    Advice advice =
+        QuotaCheck.isOverdrawn(shortage)
+            ? Advice.of(
+                "raise the ResourceQuota, which is below what the namespace already uses; do not set spec.lifecycle.preflight to false, because a restarted pod may not be created again")
+            : Reason.PREFLIGHT_HAS_NO_ROOM.advice();
     Problem problem =
         new Problem(
             Reason.PREFLIGHT_HAS_NO_ROOM,
+            "",
             "The change is not applied, because there is no room for the pod that tests it: "
-                + shortage);
-    if (QuotaCheck.isOverdrawn(shortage)) {
-      problem =
-          problem.withAction(
-              "raise the ResourceQuota, which is below what the namespace already uses; do not set spec.lifecycle.preflight to false, because a restarted pod may not be created again");
-    }
+                + shortage,
+            advice);
     return new PolicyResult.Wait(new WaitReason(problem, Optional.of(RECHECK)));
   }
 }

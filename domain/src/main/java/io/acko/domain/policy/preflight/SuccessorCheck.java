@@ -2,9 +2,11 @@ package io.acko.domain.policy.preflight;
 
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.LastResort;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.SchedulingConstraints;
@@ -314,8 +316,11 @@ public final class SuccessorCheck {
   }
 
   static Problem cannotStart(String pod, String message, String action) {
-    return new Problem(Reason.SUCCESSOR_CANNOT_START, pod, message)
-        .withAction(action + LastResort.SKIP_PREFLIGHT.text());
+    return new Problem(
+        Reason.SUCCESSOR_CANNOT_START,
+        pod,
+        message,
+        Advice.of(action).or(LastResort.SKIP_PREFLIGHT));
   }
 
   private static Problem unknown(String pod, String why) {
@@ -332,22 +337,23 @@ public final class SuccessorCheck {
    * the volumes is checked. That part is never skipped, because no autoscaler can add a Kubernetes
    * node that reaches a local volume.
    */
-  public static Optional<String> moveObstacle(ObservedCluster observed, ObservedPod pod) {
+  public static Optional<Obstacle> moveObstacle(ObservedCluster observed, ObservedPod pod) {
     boolean checksAll =
         observed.resource().lifecycle().hasPreflight() && !pod.server().isKnownToBeDown();
     return switch (placement(observed, pod.name())) {
       case Reading.Unknown<PodPlacement>(String why) ->
-          Optional.of("it is unknown where the pod could run: " + why);
+          Optional.of(Obstacle.of("it is unknown where the pod could run: " + why));
       case Reading.Known<PodPlacement>(PodPlacement known) ->
           known
               .pinningVolume()
               .map(
                   pvc ->
-                      pvc
-                          + LastResort.offer(
+                      Obstacle.of(
+                          pvc,
+                          new LastResort(
                               "if another Aerospike node has a replica of each of its records, delete the PVC and then the pod",
-                              LastResort.LOSES_ONLY_COPIES))
-              .or(() -> checksAll ? known.obstacle() : Optional.empty());
+                              LastResort.LOSES_ONLY_COPIES)))
+              .or(() -> checksAll ? known.obstacle().map(Obstacle::of) : Optional.empty());
     };
   }
 

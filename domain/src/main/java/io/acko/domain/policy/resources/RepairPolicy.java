@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import io.acko.domain.failure.Obstacle;
 
 /**
  * Keeps the database running while the spec cannot be applied.
@@ -155,10 +156,10 @@ public final class RepairPolicy {
     return awaitsStatefulSet(context)
         ? PolicyResult.waitFor(
             Reason.RESTORING_PODS,
-            "The spec is not applied yet: a StatefulSet was deleted, and is restored from the previous spec first"
-                + LastResort.offer(
+            Obstacle.of("The spec is not applied yet: a StatefulSet was deleted, and is restored from the previous spec first"
+                , new LastResort(
                     "if the API server rejects the previous spec, set spec.lifecycle.preflight to false",
-                    LastResort.SKIP_PREFLIGHT.cost()),
+                    LastResort.SKIP_PREFLIGHT.cost())),
             RECHECK)
         : new PolicyResult.InSync();
   }

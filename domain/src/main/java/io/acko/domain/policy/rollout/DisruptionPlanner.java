@@ -7,6 +7,7 @@ import io.acko.domain.disruption.checks.SafetyCheck;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.MigrationHold;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;
@@ -170,7 +171,7 @@ public final class DisruptionPlanner {
             new Problem(
                 first.reason(),
                 String.join(", ", request.pods()),
-                description + " is waiting: " + summary(withoutPrematureConsent(blockers))),
+                summary(withoutPrematureConsent(blockers)).after(description + " is waiting: ")),
             recheck));
   }
 
@@ -194,18 +195,21 @@ public final class DisruptionPlanner {
    * could hide the advice of other checks. The first few checks therefore get at least one message
    * each.
    */
-  static String summary(List<FailedSafetyCheck> blockers) {
+  static Obstacle summary(List<FailedSafetyCheck> blockers) {
     Set<SafetyCheck> checks = EnumSet.noneOf(SafetyCheck.class);
-    List<String> shown = new ArrayList<>();
+    List<Obstacle> shown = new ArrayList<>();
     for (FailedSafetyCheck blocker : blockers) {
       // The first message of a check is shown unless too many other checks precede it. A further
       // message of the same check is shown only while the summary has room.
       int before = checks.add(blocker.check()) ? checks.size() - 1 : shown.size();
       if (before < MAX_REPORTED_BLOCKERS) {
-        shown.add(blocker.message());
+        shown.add(blocker.obstacle());
       }
     }
     int more = blockers.size() - shown.size();
-    return String.join("; ", shown) + (more > 0 ? "; and " + more + " more" : "");
+    if (more > 0) {
+      shown.add(Obstacle.of("and " + more + " more"));
+    }
+    return Obstacle.joined(shown);
   }
 }

@@ -1,6 +1,7 @@
 package io.acko.domain.policy.rollout;
 
 import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -70,11 +71,11 @@ public final class NodeBlockListPolicy implements ReconcilePolicy {
   private static PolicyResult cannotMove(ReconcileContext context, ObservedPod pod) {
     return PolicyResult.waitFor(
         Reason.NO_ELIGIBLE_NODE,
-        pod.name()
-            + " cannot be moved off Kubernetes node "
-            + pod.nodeName().orElseThrow()
-            + ", which is in spec.k8sNodeBlockList: "
-            + SuccessorCheck.moveObstacle(context.observed(), pod).orElse(""),
+        SuccessorCheck.moveObstacle(context.observed(), pod)
+            .orElse(Obstacle.of(""))
+            .after(
+                "%s cannot be moved off Kubernetes node %s, which is in spec.k8sNodeBlockList: "
+                    .formatted(pod.name(), pod.nodeName().orElseThrow())),
         RECHECK);
   }
 }

@@ -7,6 +7,8 @@ import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
+import io.acko.domain.failure.LastResort;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.plan.WriteStep;
@@ -60,12 +62,14 @@ public final class EvictionCutoffPolicy implements ReconcilePolicy {
     Assessment crash =
         scaleUp.before().starting(context.safety().members(), node -> node.restarted(List.of()));
     if (stopsWrites(crash.withoutCutoff(namespace), namespace) && !stopsWrites(crash, namespace)) {
-      String consent =
+      LastResort consent =
           DataLossOverride.of(context.resource()).offer(List.of(namespace), Loss.EVICTED_RECORDS);
       return PolicyResult.waitFor(
           Reason.CAPACITY_THRESHOLD,
-          "The scale-up is waiting: %s; wait until then, or add more pods at once%s"
-              .formatted(scaleUp.describe(breach), consent),
+          Obstacle.of(
+              "The scale-up is waiting: %s; wait until then, or add more pods at once"
+                  .formatted(scaleUp.describe(breach)),
+              consent),
           RECHECK);
     }
     List<AerospikeEndpoint> servers =

@@ -2,6 +2,7 @@ package io.acko.domain.policy.runtime;
 
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.disruption.facts.OrphanNodes;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -107,11 +108,11 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
    * Describes the nodes whose replication factors are unknown or about to change. A pod that is
    * down or never started is not awaited, because it may be waiting for this change.
    */
-  List<String> unknown() {
+  List<Obstacle> unknown() {
     return observed().pods().stream().flatMap(pod -> whyUnknown(pod).stream()).toList();
   }
 
-  private Optional<String> whyUnknown(ObservedPod pod) {
+  private Optional<Obstacle> whyUnknown(ObservedPod pod) {
     String name = pod.name();
     return switch (pod.server()) {
       case ABSENT, ENDED -> Optional.empty();
@@ -120,13 +121,14 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
               ? Optional.of(PendingPods.mayHang(name))
               : Optional.empty();
       case UNKNOWN ->
-          Optional.of("the state of the Aerospike container in " + name + " is unknown");
+          Optional.of(
+              Obstacle.of("the state of the Aerospike container in " + name + " is unknown"));
       case JOINING, READY ->
           pod.terminating()
-              ? Optional.of(name + " is terminating")
+              ? Optional.of(Obstacle.of(name + " is terminating"))
               : running(name)
                   .unknownReason()
-                  .map(why -> name + " did not report its replication factor: " + why);
+                  .map(why -> Obstacle.of(name + " did not report its replication factor: " + why));
     };
   }
 
@@ -178,14 +180,14 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
    * Returns why {@code recluster}, which makes a new factor take effect, cannot be sent yet; empty
    * if it can be sent.
    */
-  Optional<String> obstacleToRecluster() {
-    return unknown().stream()
+  Optional<Obstacle> obstacleToRecluster() {
+    return unknown().stream().findFirst().or(() -> whyNotPrepared().map(Obstacle::of));
+  }
+
+  private Optional<String> whyNotPrepared() {
+    return outdatedNodes().stream()
         .findFirst()
-        .or(
-            () ->
-                outdatedNodes().stream()
-                    .findFirst()
-                    .map(node -> node.pod() + " does not have the new factor yet"))
+        .map(node -> node.pod() + " does not have the new factor yet")
         .or(
             () ->
                 configMapsDiffer()

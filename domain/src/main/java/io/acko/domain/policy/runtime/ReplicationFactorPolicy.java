@@ -10,6 +10,7 @@ import io.acko.domain.disruption.facts.FormedCluster;
 import io.acko.domain.disruption.facts.OrphanNodes;
 import io.acko.domain.disruption.facts.ReplacementLoss;
 import io.acko.domain.disruption.facts.StalledMigrations;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -58,7 +59,7 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
       return new PolicyResult.InSync();
     }
     ReplicationFactorComparison servers = compare(context);
-    List<String> unknown = servers.unknown();
+    List<Obstacle> unknown = servers.unknown();
     List<AerospikeEndpoint> others = servers.outdatedNodes();
     boolean changes = servers.configMapsDiffer();
     if (changes && !unknown.isEmpty()) {
@@ -112,14 +113,14 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
     if (notInEffect.isEmpty()) {
       return awaitPods(context);
     }
-    String cause =
+    Obstacle cause =
         servers
             .obstacleToRecluster()
-            .map(obstacle -> "which has to wait: " + obstacle)
-            .orElse("which the operator is requesting");
+            .map(obstacle -> obstacle.after("which has to wait: "))
+            .orElse(Obstacle.of("which the operator is requesting"));
     return PolicyResult.waitFor(
         Reason.REPLICATION_FACTOR_CHANGES,
-        notInEffect.get() + ". The new factor takes effect with a rebalance, " + cause,
+        cause.after(notInEffect.get() + ". The new factor takes effect with a rebalance, "),
         SOON);
   }
 
@@ -148,12 +149,12 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
             SOON);
   }
 
-  private static PolicyResult waiting(List<String> unknown) {
+  private static PolicyResult waiting(List<Obstacle> unknown) {
     return PolicyResult.waitFor(
         Reason.REPLICATION_FACTOR_UNKNOWN,
-        "No pod is started until every running Aerospike node has the new replication"
-            + " factor: "
-            + String.join("; ", unknown.stream().limit(3).toList()),
+        Obstacle.joined(unknown.stream().limit(3).toList())
+            .after(
+                "No pod is started until every running Aerospike node has the new replication factor: "),
         SOON);
   }
 

@@ -9,6 +9,7 @@ import io.acko.domain.disruption.checks.CapacityChecks;
 import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.TemplateResolution;
@@ -70,7 +71,9 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
       boolean replicasFit = facts.ofReplicas().breaches(Limit.Outcome.STOPS_WRITES).isEmpty();
       return PolicyResult.waitFor(
           breach.evicts() ? Reason.SPEC_WOULD_LOSE_DATA : Reason.INSUFFICIENT_CAPACITY,
-          NOT_APPLIED + rack.explain(breach) + (replicasFit ? consent.offer(breaches) : ""),
+          new Obstacle(
+              NOT_APPLIED + rack.explain(breach),
+              replicasFit ? consent.offer(breaches) : List.of()),
           RECHECK);
     }
     return new PolicyResult.InSync();
@@ -92,10 +95,11 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
     if (!evicting.isEmpty()) {
       return PolicyResult.waitFor(
           Reason.SPEC_WOULD_LOSE_DATA,
-          NOT_APPLIED
-              + "namespace %s may evict records with the new size, threshold or replication factor. The operator cannot check this, because %s. Revert that edit until the cluster runs%s"
-                  .formatted(
-                      evicting.getFirst(), why, consent.offer(evicting, Loss.EVICTED_RECORDS)));
+          Obstacle.of(
+              NOT_APPLIED
+                  + "namespace %s may evict records with the new size, threshold or replication factor. The operator cannot check this, because %s. Revert that edit until the cluster runs"
+                      .formatted(evicting.getFirst(), why),
+              consent.offer(evicting, Loss.EVICTED_RECORDS)));
     }
     if (tightened.isEmpty() || podsMayNeedSpec(context)) {
       return new PolicyResult.InSync();
@@ -103,10 +107,11 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
     Usage first = tightened.getFirst();
     return PolicyResult.waitFor(
         Reason.USAGE_UNKNOWN,
-        NOT_APPLIED
-            + "it brings namespace %s closer to %s. The operator cannot check that the records fit, because %s. Wait until the servers report their usage, or revert that edit%s"
-                .formatted(
-                    first.namespace(), first.limit().setting(), why, consent.offer(tightened)),
+        new Obstacle(
+            NOT_APPLIED
+                + "it brings namespace %s closer to %s. The operator cannot check that the records fit, because %s. Wait until the servers report their usage, or revert that edit"
+                    .formatted(first.namespace(), first.limit().setting(), why),
+            consent.offer(tightened)),
         RECHECK);
   }
 

@@ -4,6 +4,7 @@ import io.acko.domain.api.Provisional;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.RecordHolders;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.policy.PolicyResult;
@@ -72,9 +73,10 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
         .findFirst()
         .map(
             name ->
-                "The spec is not applied: namespace %s %s%s"
-                    .formatted(name, why, consent.offer(List.of(name), Loss.RECORDS)))
-        .map(message -> PolicyResult.waitFor(Reason.SPEC_WOULD_LOSE_DATA, message));
+                Obstacle.of(
+                    "The spec is not applied: namespace %s %s".formatted(name, why),
+                    consent.offer(List.of(name), Loss.RECORDS)))
+        .map(obstacle -> PolicyResult.waitFor(Reason.SPEC_WOULD_LOSE_DATA, obstacle));
   }
 
   /** Returns the non-empty namespaces that are in a ConfigMap but not in the spec. */

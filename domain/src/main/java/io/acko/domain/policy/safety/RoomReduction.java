@@ -10,6 +10,7 @@ import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.FullNodes;
 import io.acko.domain.disruption.facts.OrphanNodes;
 import io.acko.domain.disruption.facts.StalledMigrations;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.policy.PolicyResult;
@@ -70,18 +71,19 @@ public final class RoomReduction {
             instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> causes))) {
       return Optional.empty();
     }
-    String cause =
+    Obstacle cause =
         context.observed().pods().stream()
             .filter(pod -> pod.server() == ServerContainerState.RUNNING && !pod.terminating())
             .map(pod -> PendingPods.mayHang(pod.name()))
             .findFirst()
-            .orElse(causes.getFirst().message());
+            .orElse(causes.getFirst().obstacle());
     Usage first = tightened.getFirst();
     return Optional.of(
         PolicyResult.waitFor(
             Reason.AWAITING_STABLE_CLUSTER,
-            "The spec waits for a stable cluster, because it brings namespace %s closer to %s: %s"
-                .formatted(first.namespace(), first.limit().setting(), cause),
+            cause.after(
+                "The spec waits for a stable cluster, because it brings namespace %s closer to %s: "
+                    .formatted(first.namespace(), first.limit().setting())),
             RECHECK));
   }
 

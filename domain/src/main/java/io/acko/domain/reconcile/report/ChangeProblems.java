@@ -11,7 +11,11 @@ import io.acko.domain.disruption.facts.LostPods;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.LastResort;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedCluster;
@@ -83,12 +87,16 @@ final class ChangeProblems {
         Problem node =
             outage.problem(
                 input.observed(), RecordHolders.haveCopiesElsewhere(context, List.of(pod)));
+        Obstacle obstacle = blockers.getFirst().obstacle();
         String message =
             "Replacement of %s is waiting: %s. %s"
-                .formatted(pod, blockers.getFirst().message(), Problem.describe(List.of(node)));
+                .formatted(pod, obstacle.message(), Problem.describe(List.of(node)));
         return Optional.of(
-            new Problem(blockers.getFirst().check().reason(), pod, message)
-                .withAction(node.action()));
+            new Problem(
+                blockers.getFirst().check().reason(),
+                pod,
+                message,
+                node.advice().or(obstacle.lastResorts())));
       }
     }
     return Optional.empty();
@@ -116,26 +124,31 @@ final class ChangeProblems {
         failed.stream()
             .map(pod -> pod.name() + " fails to start: " + pod.problem().orElseThrow())
             .collect(Collectors.joining("; "));
-    Problem failure =
+    return Optional.of(
         new Problem(
             Reason.RESTART_FAILED,
             failed.stream().map(ObservedPod::name).collect(Collectors.joining(", ")),
-            causes + "; no other pod is restarted until this is fixed");
+            causes + "; no other pod is restarted until this is fixed",
+            afterFailedRestart(input, failed)));
+  }
+
+  private static Advice afterFailedRestart(StatusInput input, List<ObservedPod> failed) {
+    ObservedCluster observed = input.observed();
     ObservedPod first = failed.getFirst();
     if (first.awaitsNode()) {
-      String revert = isRevertRefused(input) ? "" : ", or revert the change";
-      return Optional.of(failure.withAction(PendingPods.remedy(first) + revert));
+      return Advice.of(
+          PendingPods.remedy(first) + (isRevertRefused(input) ? "" : ", or revert the change"));
     }
     Reason cause = first.containers().problem().orElseThrow().cause();
     boolean notCausedBySpec =
         StartFailures.includes(cause)
-            || (PodProblem.mayDependOnData(cause) && PodFailures.hasRun(input.observed(), first));
-    return Optional.of(
-        notCausedBySpec
-            ? failure.withAction(
-                PodProblems.withNames(
-                    cause.action(), first.name(), input.observed().resource().key()))
-            : PendingCures.ofPod(failure, input.observed(), input.observed().spec()));
+            || (PodProblem.mayDependOnData(cause) && PodFailures.hasRun(observed, first));
+    if (notCausedBySpec) {
+      return cause.advice(observed.resource().key(), first.name());
+    }
+    List<String> pods = failed.stream().map(ObservedPod::name).toList();
+    return PendingCures.ofPod(Reason.RESTART_FAILED, pods, observed, observed.spec())
+        .orElse(Reason.RESTART_FAILED.advice());
   }
 
   /** The operator refuses a revert once a pod has started with the larger or added data files. */
@@ -172,7 +185,7 @@ final class ChangeProblems {
             input.now());
     return new EvictionChecks(context)
         .refusal()
-        .map(message -> new Problem(Reason.EVICTION_WOULD_LOSE_DATA, message));
+        .map(obstacle -> new Problem(Reason.EVICTION_WOULD_LOSE_DATA, "", obstacle));
   }
 
   /**
@@ -191,7 +204,10 @@ final class ChangeProblems {
             .formatted(
                 PlannedChange.OVERDUE_AFTER.toMinutes(),
                 blocked.map(Problem::message).orElse(activity));
-    return Optional.of(new Problem(Reason.DISRUPTION_OVERDUE, message));
+    List<LastResort> lastResorts =
+        blocked.map(wait -> wait.advice().lastResorts()).orElse(List.of());
+    return Optional.of(
+        new Problem(Reason.DISRUPTION_OVERDUE, "", new Obstacle(message, lastResorts)));
   }
 
   /** Returns the failure that has opened the breaker, or that is being retried. */
@@ -202,19 +218,23 @@ final class ChangeProblems {
 
     Optional<Problem> failure = input.retries().problem();
     if (failure.isEmpty() && PhaseCalculator.isRetrying(input)) {
-      failure = Optional.of(new Problem(Reason.RECONCILE_ERROR, input.breaker().message()));
+      failure =
+          Optional.of(
+              new Problem(
+                  Reason.RECONCILE_ERROR,
+                  "",
+                  input.breaker().message(),
+                  lastFailureAdvice(input, Category.RETRYING)));
     }
     return failure.map(
         problem -> problem.is(Category.RETRYING) ? retried(problem, input.breaker()) : problem);
   }
 
   private static Problem retried(Problem problem, CircuitBreaker breaker) {
-    return problem
-        .withAction(RemediationHints.action(breaker).orElse(problem.action()))
-        .withSeverity(
-            breaker.state().failures() < LASTING_FAILURES
-                ? Problem.Severity.INFO
-                : Problem.Severity.WARNING);
+    return problem.withSeverity(
+        breaker.state().failures() < LASTING_FAILURES
+            ? Problem.Severity.INFO
+            : Problem.Severity.WARNING);
   }
 
   /**
@@ -234,7 +254,24 @@ final class ChangeProblems {
           case PERMANENT_ERROR -> Reason.PERMANENT_ERROR;
           case CONSECUTIVE_FAILURES -> Reason.CONSECUTIVE_FAILURES;
         };
-    return new Problem(reason, pod, open.message()).withAction(open.reason().clusterAdvice());
+    return new Problem(
+        reason, pod, open.message(), lastFailureAdvice(input, Category.BREAKER_OPEN));
+  }
+
+  /**
+   * Returns the advice for the last failure that the circuit breaker has counted. The breaker
+   * stores only the reason and the message of a failure, so later reconciles take its advice from
+   * the status.
+   */
+  private static Advice lastFailureAdvice(StatusInput input, Category category) {
+    Optional<FailureReason> reason = RemediationHints.lastReason(input.breaker());
+    return input
+        .failure()
+        .filter(failure -> reason.isEmpty() || reason.get() == failure.reason())
+        .map(Failure::advice)
+        .or(() -> input.before().problem(category).map(Problem::advice))
+        .or(() -> reason.map(FailureReason::clusterAdvice))
+        .orElse(Reason.RECONCILE_ERROR.advice());
   }
 
   /**

@@ -69,7 +69,7 @@ record ClusterHealth(
     Optional<String> membershipProblem,
     Optional<Long> migrations,
     SortedMap<String, NamespaceStatus> namespaces,
-    List<Problem> serviceProblems) {
+    ServiceProblems service) {
   private static final Set<ObjectKind> OF_A_RACK =
       Set.of(ObjectKind.STATEFUL_SET, ObjectKind.CONFIG_MAP);
 
@@ -99,14 +99,11 @@ record ClusterHealth(
         isHibernated(observed) ? 0 : spec.size(),
         (int) serving.stream().filter(ObservedPod::ready).count(),
         new PendingPods(observed)
-                .problems(
-                    now,
-                    pod ->
-                        RecordHolders.haveCopiesElsewhere(
-                            SafetyContext.of(observed, observed.storedState(), now), List.of(pod)))
-                .stream()
-                .map(problem -> PendingCures.ofPod(problem, observed, requested))
-                .toList(),
+            .problems(
+                now,
+                pod ->
+                    RecordHolders.haveCopiesElsewhere(
+                        SafetyContext.of(observed, observed.storedState(), now), List.of(pod))),
         revisions.outdated().keySet().stream().filter(pod -> !dynamic.contains(pod)).toList(),
         dynamic,
         revisions.pending(),

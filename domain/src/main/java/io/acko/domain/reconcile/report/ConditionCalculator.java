@@ -1,7 +1,6 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.breaker.BreakerOpenState;
-import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.plan.ReconcileMode;
@@ -43,10 +42,14 @@ final class ConditionCalculator {
   }
 
   static SortedMap<ConditionType, Condition> of(
-      StatusInput input, ClusterHealth health, PhaseCalculator phase, ClusterStatus next) {
+      StatusInput input,
+      ClusterHealth health,
+      PhaseCalculator phase,
+      boolean isReady,
+      ClusterStatus next) {
     ConditionCalculator calculator = new ConditionCalculator(input, next);
     Stream.of(ConditionType.values()).forEach(calculator::problems);
-    calculator.readiness(health, phase);
+    calculator.readiness(health, phase, Status.of(isReady));
     calculator.progress(health, phase);
     calculator.migrations();
     calculator.bootstrap();
@@ -80,11 +83,10 @@ final class ConditionCalculator {
         // planned downtime is not reported as a failure.
         Status.of(type != ConditionType.ACL_SYNCED && !plannedDowntime),
         first.reason().text(),
-        complete ? first.message() : Problem.describe(problems));
+        complete ? first.message() + first.advice().referral() : Problem.report(problems));
   }
 
-  private void readiness(ClusterHealth health, PhaseCalculator phase) {
-    Status ready = Status.of(phase.isReady(input, health));
+  private void readiness(ClusterHealth health, PhaseCalculator phase, Status ready) {
     if (phase.phase() == ClusterPhase.HIBERNATED) {
       put(ConditionType.AVAILABLE, Status.FALSE, phase.phase().text(), phase.reason());
       put(ConditionType.READY, ready, phase.phase().text(), phase.reason());
@@ -101,7 +103,7 @@ final class ConditionCalculator {
                     ConditionType.AVAILABLE,
                     Status.FALSE,
                     outage.reason().text(),
-                    Problem.describe(List.of(outage))),
+                    Problem.report(List.of(outage))),
             () ->
                 put(
                     ConditionType.AVAILABLE,
@@ -113,7 +115,7 @@ final class ConditionCalculator {
       return;
     }
     Headline headline = Headline.of(next);
-    String cause = headline.shown().isEmpty() ? phase.reason() : headline.text();
+    String cause = headline.shown().isEmpty() ? phase.reason() + referral(phase) : headline.text();
     put(
         ConditionType.READY,
         ready,
@@ -150,7 +152,11 @@ final class ConditionCalculator {
     boolean testing =
         phase.quoted().stream().anyMatch(wait -> wait.reason() == Reason.PREFLIGHT_RUNNING);
     String reason = testing ? Reason.PREFLIGHT_RUNNING.text() : phase.phase().text();
-    put(ConditionType.RECONCILING, Status.of(busy), reason, phase.reason() + refill);
+    put(
+        ConditionType.RECONCILING,
+        Status.of(busy),
+        reason,
+        phase.reason() + refill + referral(phase));
     Optional<Problem> drift = next.problem(Reason.CONFIG_DRIFT);
     if (drift.isPresent()) {
       put(
@@ -175,6 +181,16 @@ final class ConditionCalculator {
           "ConfigPending",
           "Pods without the desired configuration: " + pods);
     }
+  }
+
+  /** Refers to the last resorts of the problem that the reason of the phase quotes. */
+  private String referral(PhaseCalculator phase) {
+    return next.problems().stream()
+        .filter(
+            problem -> phase.quoted().stream().anyMatch(one -> one.reason() == problem.reason()))
+        .findFirst()
+        .map(problem -> problem.advice().referral())
+        .orElse("");
   }
 
   private void migrations() {
@@ -258,7 +274,7 @@ final class ConditionCalculator {
             .filter(before -> before.status() == status && !otherWait)
             .map(Condition::lastTransitionTime)
             .orElse(input.now().truncatedTo(ChronoUnit.SECONDS));
-    String text = TextTruncation.truncate(LastResort.refer(message), MESSAGE_BYTES);
+    String text = TextTruncation.truncate(message, MESSAGE_BYTES);
     conditions.put(
         type, new Condition(type, status, reason, text, next.observedGeneration(), since));
   }

@@ -6,6 +6,7 @@ import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RestartDowntime;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.tracking.DataLossDetector;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
@@ -28,12 +29,8 @@ import java.util.stream.Stream;
 final class DataProblems {
   private DataProblems() {}
 
-  /**
-   * Returns the problems. If a failing pod causes an outage, the outage gets that pod's advice, so
-   * that the user does not see two conflicting actions.
-   */
   static List<Problem> of(StatusInput input, List<Problem> podProblems, PlannedChange planned) {
-    Optional<Problem> cause = podProblems.stream().filter(Problem::needsPerson).findFirst();
+
     Optional<Problem> loss =
         input
             .operatorState()
@@ -43,14 +40,7 @@ final class DataProblems {
     Optional<Problem> lostNodes =
         lostNodes(input, podProblems, planned)
             .filter(_ -> loss.filter(DataProblems::isOutage).isEmpty());
-    return Stream.concat(loss.stream(), lostNodes.stream())
-        .map(
-            problem ->
-                cause
-                    .filter(_ -> isOutage(problem))
-                    .map(pod -> problem.withAction(pod.action()))
-                    .orElse(problem))
-        .toList();
+    return Stream.concat(loss.stream(), lostNodes.stream()).toList();
   }
 
   /**
@@ -61,8 +51,10 @@ final class DataProblems {
     return input.inEffect().resource().lifecycle().cacheNamespaces().containsAll(loss.namespaces());
   }
 
-  private static boolean isOutage(Problem problem) {
-    return problem.severity() == Problem.Severity.CRITICAL;
+  /** Returns whether the problem says that records are out of reach because pods are away. */
+  static boolean isOutage(Problem problem) {
+    return problem.severity() == Problem.Severity.CRITICAL
+        && (problem.is(Category.DATA_LOSS) || problem.reason() == Reason.RECORDS_UNAVAILABLE);
   }
 
   private static Problem loss(StatusInput input, PossibleDataLoss loss, PlannedChange planned) {
@@ -98,14 +90,9 @@ final class DataProblems {
             Reason.RECORDS_MAY_BE_LOST,
             namespaces,
             "Records of namespace %s may be lost: %s had stopped without keeping the data"
-                .formatted(namespaces, pods))
-        .withSeverity(lasts ? whileItLasts : Problem.Severity.WARNING)
-        .withAction(
-            Reason.RECORDS_MAY_BE_LOST
-                .action()
-                .replace(
-                    "acko restore",
-                    "acko restore %s -n %s".formatted(key.name(), key.namespace())));
+                .formatted(namespaces, pods),
+            Reason.RECORDS_MAY_BE_LOST.advice(key, /* pod= */ ""))
+        .withSeverity(lasts ? whileItLasts : Problem.Severity.WARNING);
   }
 
   /** Returns whether the user has accepted this loss in all these Aerospike namespaces. */
@@ -181,8 +168,11 @@ final class DataProblems {
     }
     if (downtime.isPresent() && planned.explainsAllAbsences()) {
       return Optional.of(
-          new Problem(Reason.RECORDS_UNAVAILABLE, message + ". " + downtime.get())
-              .withAction(awaitReturn(context, absent))
+          new Problem(
+                  Reason.RECORDS_UNAVAILABLE,
+                  "",
+                  message + ". " + downtime.get(),
+                  awaitReturn(context, absent))
               .withSeverity(Problem.Severity.INFO));
     }
     Set<String> inMemory =
@@ -190,26 +180,28 @@ final class DataProblems {
     boolean persistent = Collections.disjoint(withoutReplica, inMemory);
     return Optional.of(
         new Problem(
-                Reason.RECORDS_UNAVAILABLE,
-                message
-                    + (persistent
-                        ? ". These records return only if those pods return with their PVCs"
-                        : ". These records are lost if those servers stop or have stopped"))
-            .withAction(awaitReturn(context, absent)));
+            Reason.RECORDS_UNAVAILABLE,
+            "",
+            message
+                + (persistent
+                    ? ". These records return only if those pods return with their PVCs"
+                    : ". These records are lost if those servers stop or have stopped"),
+            awaitReturn(context, absent)));
   }
 
   /** Advises waiting only for the pods that will return, which a scaled-down pod does not. */
-  private static String awaitReturn(SafetyContext context, List<String> absent) {
+  private static Advice awaitReturn(SafetyContext context, List<String> absent) {
     Set<String> expected = new TreeSet<>(context.observed().names().pods(context.spec()));
     context.topology().statefulSets().forEach(set -> expected.addAll(set.retainedPods()));
     List<String> removed = absent.stream().filter(pod -> !expected.contains(pod)).toList();
     if (removed.isEmpty()) {
-      return Reason.RECORDS_UNAVAILABLE.action();
+      return Reason.RECORDS_UNAVAILABLE.advice();
     }
     List<String> returning = absent.stream().filter(expected::contains).toList();
-    return (returning.isEmpty() ? "" : "wait for " + String.join(", ", returning) + " to rejoin; ")
-        + "a scale-down has removed "
-        + String.join(", ", removed)
-        + ", so keep any PVCs that remain until you have checked the records";
+    return Advice.of(
+        (returning.isEmpty() ? "" : "wait for " + String.join(", ", returning) + " to rejoin; ")
+            + "a scale-down has removed "
+            + String.join(", ", removed)
+            + ", so keep any PVCs that remain until you have checked the records");
   }
 }

@@ -3,6 +3,7 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -73,31 +74,34 @@ final class DeletedPvcProblems {
   }
 
   /** Returns the advice for a cluster in which every record has a second replica. */
-  private static String replace(ObservedCluster observed, List<Pvc> deleted) {
+  private static Advice replace(ObservedCluster observed, List<Pvc> deleted) {
     ClusterKey key = observed.resource().key();
     String pods =
         deleted.stream().map(pvc -> " --pod " + pvc.pod()).distinct().collect(Collectors.joining());
-    return "delete no pod; to fill new PVCs from the other replicas, one at a time, run: acko restart %s -n %s%s"
-        .formatted(key.name(), key.namespace(), pods);
+    return Advice.of(
+        "delete no pod, but let the operator fill new PVCs from the other replicas, one at a time",
+        "acko restart %s -n %s%s".formatted(key.name(), key.namespace(), pods));
   }
 
   /** Returns the advice for a cluster in which the PVC may hold the only copy of some records. */
-  private static String retain(ObservedCluster observed, Pvc pvc) {
+  private static Advice retain(ObservedCluster observed, Pvc pvc) {
     if (pvc.isErasedWhenNew(observed) || pvc.volumeName().isEmpty()) {
-      return "keep the pod running, and take a backup"
-          + LastResort.offer(
-              "after the backup, delete the pod " + pvc.pod() + " and restore the backup",
-              "the writes since the backup are lost");
+      return Advice.of("keep the pod running, and take a backup")
+          .or(
+              new LastResort(
+                  "after the backup, delete the pod " + pvc.pod() + " and restore the backup",
+                  "the writes since the backup are lost"));
     }
     // Clearing the UID in claimRef reserves the volume for the next PVC of the same name.
     String patch =
         "kubectl patch pv %s -p '{\"spec\":{\"persistentVolumeReclaimPolicy\":\"Retain\",\"claimRef\":{\"uid\":null}}}'"
             .formatted(ShellWord.of(pvc.volumeName().orElseThrow()));
-    return "take a backup; then, to give the volume to the next PVC, run "
-        + patch
-        + LastResort.offer(
-            "after that patch, run: kubectl delete pod %s -n %s"
-                .formatted(pvc.pod(), observed.resource().key().namespace()),
-            "the pod's records are unavailable while it restarts, and lost if the patch was not applied");
+    return Advice.of("take a backup, and then reserve the volume for the next PVC", patch)
+        .or(
+            new LastResort(
+                "after that patch, delete the pod",
+                "kubectl delete pod %s -n %s"
+                    .formatted(pvc.pod(), observed.resource().key().namespace()),
+                "the pod's records are unavailable while it restarts, and lost if the patch was not applied"));
   }
 }

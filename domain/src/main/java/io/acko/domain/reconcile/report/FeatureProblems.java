@@ -1,8 +1,8 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.FailureReason;
-import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ClusterResource;
@@ -40,13 +40,13 @@ final class FeatureProblems {
             kind ->
                 all.add(
                     new Problem(
-                            Reason.CRD_NOT_INSTALLED,
-                            kind.kind(),
-                            "The requested "
-                                + kind.kind()
-                                + " cannot be applied, because its CRD is not installed or the operator may not list it")
-                        .withAction(
-                            "install the CRD and let the operator list it, or set spec.networkPolicyConfig.type to kubernetes")));
+                        Reason.CRD_NOT_INSTALLED,
+                        kind.kind(),
+                        "The requested "
+                            + kind.kind()
+                            + " cannot be applied, because its CRD is not installed or the operator may not list it",
+                        Advice.of(
+                            "install the CRD and let the operator list it, or set spec.networkPolicyConfig.type to kubernetes"))));
     observed.pods().stream()
         .filter(pod -> pod.network().needsAdvertisedAddresses())
         .forEach(pod -> addresses(observed, pod, input.now()).ifPresent(all::add));
@@ -102,11 +102,7 @@ final class FeatureProblems {
                   ref.toString(),
                   ref + " exists but is not owned by this cluster, so it is not modified"));
       case ObjectLookup.Found _, ObjectLookup.Absent _ -> Optional.empty();
-      case ObjectLookup.KindUnknown _ ->
-          Optional.of(
-              missingCrd(ref.kind())
-                  .withAction(
-                      "install the Prometheus Operator CRDs; the resource is then created within a minute"));
+      case ObjectLookup.KindUnknown _ -> Optional.of(missingCrd(ref.kind()));
       case ObjectLookup.Failed(String why) ->
           Optional.of(
               new Problem(
@@ -116,7 +112,11 @@ final class FeatureProblems {
 
   private static Problem missingCrd(ObjectKind kind) {
     return new Problem(
-        Reason.CRD_NOT_INSTALLED, kind.kind(), "The CRD for " + kind.kind() + " is not installed");
+        Reason.CRD_NOT_INSTALLED,
+        kind.kind(),
+        "The CRD for " + kind.kind() + " is not installed",
+        Advice.of(
+            "install the Prometheus Operator CRDs; the resource is then created within a minute"));
   }
 
   private static Optional<Problem> addresses(
@@ -168,15 +168,11 @@ final class FeatureProblems {
     // end.
     String cause = reason.map(one -> one.text() + ": ").orElse("");
     return new Problem(
-            Reason.BACKUP_FAILED,
-            name,
-            "AerospikeBackup "
-                + name
-                + " has failed: "
-                + cause
-                + LastResort.disarm(breaker.message()))
-        .withAction(
+        Reason.BACKUP_FAILED,
+        name,
+        "AerospikeBackup " + name + " has failed: " + cause + breaker.message(),
+        Advice.of(
             reason.map(FailureReason::advice).orElse("fix the cause in the message")
-                + ", then back up again");
+                + ", then back up again"));
   }
 }

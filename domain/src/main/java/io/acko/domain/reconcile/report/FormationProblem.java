@@ -2,6 +2,7 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.disruption.facts.StalledMigrations;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.status.DisruptionType;
@@ -85,11 +86,11 @@ final class FormationProblem {
             .toList();
     if (factors.stream().anyMatch(one -> one.differFrom(factors.getFirst()))) {
       return new Problem(
-              Reason.CLUSTER_NOT_FORMING,
-              pods,
-              message + "because their replication factors differ")
-          .withAction(
-              "let the operator set one factor on all members, and replace the pods that could not join; the condition Reconciling shows what delays that");
+          Reason.CLUSTER_NOT_FORMING,
+          pods,
+          message + "because their replication factors differ",
+          Advice.of(
+              "let the operator set one factor on all members, and replace the pods that could not join; the condition Reconciling shows what delays that"));
     }
     String cause =
         StalledMigrations.isStalled(observed)

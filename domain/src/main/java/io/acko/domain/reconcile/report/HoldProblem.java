@@ -5,6 +5,7 @@ import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -63,8 +64,7 @@ final class HoldProblem {
         ". The hold has lasted for more than %d minutes. Another failure can make records unavailable or lose them, and updates slowly fill the other nodes"
             .formatted(LONGEST_ROUTINE_ABSENCE.toMinutes());
     return Optional.of(
-        new Problem(Reason.MIGRATIONS_HELD_TOO_LONG, message + risk)
-            .withAction(waysOut(input, absent)));
+        new Problem(Reason.MIGRATIONS_HELD_TOO_LONG, "", message + risk, waysOut(input, absent)));
   }
 
   /**
@@ -121,7 +121,7 @@ final class HoldProblem {
   }
 
   /** Returns the advice: what the user can do to end the hold. */
-  private static String waysOut(StatusInput input, List<String> absent) {
+  private static Advice waysOut(StatusInput input, List<String> absent) {
     ObservedCluster observed = input.observed();
     String pods = String.join(", ", absent);
     List<String> ways = new ArrayList<>(List.of("remove what keeps " + pods + " from starting"));
@@ -136,13 +136,14 @@ final class HoldProblem {
         && !OrderedPodCreation.applies(observed)) {
       ways.add("raise spec.size to " + size + ", which makes room for the copy");
     }
+    Advice advice = Advice.of(String.join("; or ", ways));
     if (ClusterPvcs.of(observed).all().stream().anyMatch(pvc -> absent.contains(pvc.pod()))
         && RecordHolders.haveCopiesElsewhere(input.safety(), absent)) {
-      return String.join("; or ", ways)
-          + LastResort.offer(
+      return advice.or(
+          new LastResort(
               "if the volume of " + pods + " is permanently lost, delete its PVCs and the pod",
-              "the pod starts empty, and the other pods must copy its records to it");
+              "the pod starts empty, and the other pods must copy its records to it"));
     }
-    return String.join("; or ", ways);
+    return advice;
   }
 }

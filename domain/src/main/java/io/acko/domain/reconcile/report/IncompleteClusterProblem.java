@@ -5,6 +5,7 @@ import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RequiredMembers;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
@@ -55,7 +56,7 @@ final class IncompleteClusterProblem {
                   observed,
                   "The servers refuse clients, because %d of them must form a cluster. Enough servers run, but they have not joined each other"
                       .formatted(minimum.size()),
-                  Reason.CLUSTER_NOT_FORMING.action()))
+                  Reason.CLUSTER_NOT_FORMING.advice()))
           : Optional.empty();
     }
     List<String> emptied = required.withoutData(context);
@@ -71,10 +72,11 @@ final class IncompleteClusterProblem {
         problem(
             observed,
             waitingFor(context, cause(context, minimum), required),
-            "bring the missing pods back"
-                + LastResort.offer(
-                    "only if a volume is permanently lost, give up its records by deleting its PVC and its pod",
-                    LastResort.LOSES_ONLY_COPIES)));
+            Advice.of("bring the missing pods back")
+                .or(
+                    new LastResort(
+                        "only if a volume is permanently lost, give up its records by deleting its PVC and its pod",
+                        LastResort.LOSES_ONLY_COPIES))));
   }
 
   /**
@@ -95,15 +97,17 @@ final class IncompleteClusterProblem {
     List<String> rest = required.pods().stream().filter(pod -> !emptied.contains(pod)).toList();
     if (!others.isEmpty()
         && rest.size() >= Math.min(required.count(), required.pods().size() - 1)) {
-      return problem(observed, message, "bring back " + String.join(", ", others));
+      return problem(observed, message, Advice.of("bring back " + String.join(", ", others)));
     }
     return problem(
         observed,
         message,
-        "if a disk is only not mounted, mount it and recreate its pod"
-            + LastResort.offer(
-                "if the data is permanently lost, delete the PVCs and the pods of " + pods,
-                LastResort.LOSES_ONLY_COPIES + ", also in the files that remain on those PVCs"));
+        Advice.of("if a disk is only not mounted, mount it and recreate its pod")
+            .or(
+                new LastResort(
+                    "if the data is permanently lost, delete the PVCs and the pods of " + pods,
+                    LastResort.LOSES_ONLY_COPIES
+                        + ", also in the files that remain on those PVCs")));
   }
 
   /**
@@ -154,7 +158,7 @@ final class IncompleteClusterProblem {
                     + String.join(", ", heldBack));
   }
 
-  private static Problem problem(ObservedCluster observed, String message, String cure) {
+  private static Problem problem(ObservedCluster observed, String message, Advice cure) {
     ClusterKey key = observed.resource().key();
     boolean isSetInRack =
         observed.spec().racks().stream()
@@ -163,19 +167,20 @@ final class IncompleteClusterProblem {
                     rack.aerospikeConfig()
                         .at("service", ServerConfig.MIN_CLUSTER_SIZE)
                         .isPresent());
-    return new Problem(Reason.CLUSTER_INCOMPLETE, message)
-        .withAction(
-            cure
-                + LastResort.offer(
-                    "to resume service without the missing pods within about a minute, "
-                        + (isSetInRack
-                            ? "remove min-cluster-size from spec.rackConfig.racks and "
-                            : "")
-                        + "run: kubectl patch asc "
-                        + key.name()
-                        + " -n "
-                        + key.namespace()
-                        + " --type=merge -p '{\"spec\":{\"aerospikeConfig\":{\"service\":{\"min-cluster-size\":1}}}}'",
-                    "the records of the missing pods read as absent or outdated, and an update of such a record loses data. The protection stays off until you remove the setting"));
+    return new Problem(
+        Reason.CLUSTER_INCOMPLETE,
+        "",
+        message,
+        cure.or(
+            new LastResort(
+                "to resume service without the missing pods within about a minute, "
+                    + (isSetInRack ? "remove min-cluster-size from spec.rackConfig.racks and " : "")
+                    + "set min-cluster-size to 1",
+                "kubectl patch asc "
+                    + key.name()
+                    + " -n "
+                    + key.namespace()
+                    + " --type=merge -p '{\"spec\":{\"aerospikeConfig\":{\"service\":{\"min-cluster-size\":1}}}}'",
+                "the records of the missing pods read as absent or outdated, and an update of such a record loses data. The protection stays off until you remove the setting")));
   }
 }

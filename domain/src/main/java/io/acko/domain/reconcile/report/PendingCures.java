@@ -3,6 +3,7 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.capacity.NodeMemory;
 import io.acko.domain.disruption.facts.StalledMigrations;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -20,8 +21,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Replaces the advice to edit the spec once the user has made that edit. The problem lasts until
- * the edit has reached the servers, and the user must not think that another edit is needed.
+ * Gives the advice that replaces the advice to edit the spec once the user has made that edit. The
+ * problem lasts until the edit has reached the servers, and the user must not think that another
+ * edit is needed.
  */
 final class PendingCures {
   private static final String IN_SPEC = "the spec already has a change for this, but ";
@@ -44,59 +46,54 @@ final class PendingCures {
   private PendingCures() {}
 
   /**
-   * Updates the problems of running servers. Their action then says that the edit is being applied,
-   * or what holds it up.
+   * Returns the advice for the problems of running servers whose edit {@link #isInSpec}. It says
+   * that the edit is being applied, or what holds it up.
    *
-   * @param problems all problems of the cluster
+   * @param others the other problems of the cluster
    */
-  static List<Problem> ofServers(StatusInput input, List<Problem> problems) {
-    List<Problem> cured =
-        problems.stream().filter(problem -> isInSpec(input.observed(), problem)).toList();
-    if (cured.isEmpty()) {
-      return problems;
+  static Advice ofServers(StatusInput input, List<Problem> others) {
+    if (input.observed().spec().paused()) {
+      return resume(input.observed());
     }
-    String action =
-        input.observed().spec().paused()
-            ? resume(input.observed())
-            : problems.stream()
-                .filter(problem -> !cured.contains(problem) && holdsUpChange(input, problem))
-                .min(Problem.BY_URGENCY)
-                .map(
-                    obstacle ->
-                        IN_SPEC
-                            + "%s holds it up; for that problem, %s"
-                                .formatted(obstacle.reason().text(), obstacle.action()))
-                .orElseGet(
-                    () ->
-                        StalledMigrations.needRoomWithoutRestart(input.safety())
-                            ? STALLED
-                            : Problem.AWAIT_CURE);
-    return problems.stream()
-        .map(problem -> cured.contains(problem) ? problem.withAction(action) : problem)
-        .toList();
+    return others.stream()
+        .filter(problem -> holdsUpChange(input, problem))
+        .min(Problem.BY_URGENCY)
+        .map(
+            obstacle ->
+                obstacle
+                    .advice()
+                    .after(IN_SPEC + obstacle.reason().text() + " holds it up; for that problem, "))
+        .orElseGet(
+            () ->
+                StalledMigrations.needRoomWithoutRestart(input.safety())
+                    ? Advice.of(STALLED)
+                    : Advice.AWAIT_CHANGE);
   }
 
   /**
-   * Updates the problem of a pod that fails with an earlier spec.
+   * Returns the advice for pods that fail with an earlier spec; empty if the spec has no edit for
+   * that failure.
    *
    * @param requested the user's latest spec, which the operator may not have accepted
    */
-  static Problem ofPod(Problem problem, ObservedCluster observed, ClusterSpec requested) {
+  static Optional<Advice> ofPod(
+      Reason failure, List<String> pods, ObservedCluster observed, ClusterSpec requested) {
     boolean isEdited =
-        problem.subjects().stream()
+        pods.stream()
             .flatMap(name -> observed.pod(name).stream())
             .anyMatch(
                 pod ->
-                    isEdited(problem.reason(), pod, observed, requested)
+                    isEdited(failure, pod, observed, requested)
                         && !PodFailures.hasRevision(pod, requested, observed.names()));
     if (!isEdited) {
-      return problem;
+      return Optional.empty();
     }
-    return problem.withAction(
+    return Optional.of(
         requested.paused()
             ? resume(observed)
-            : IN_SPEC
-                + "the pod does not have it yet; wait for the pod's replacement, unless another problem holds it up");
+            : Advice.of(
+                IN_SPEC
+                    + "the pod does not have it yet; wait for the pod's replacement, unless another problem holds it up"));
   }
 
   private static boolean isEdited(
@@ -123,10 +120,11 @@ final class PendingCures {
     };
   }
 
-  private static String resume(ObservedCluster observed) {
+  private static Advice resume(ObservedCluster observed) {
     ClusterKey key = observed.resource().key();
-    return IN_SPEC
-        + "the cluster is paused; run: acko resume %s -n %s".formatted(key.name(), key.namespace());
+    return Advice.of(
+        IN_SPEC + "the cluster is paused; resume it",
+        "acko resume %s -n %s".formatted(key.name(), key.namespace()));
   }
 
   private static boolean holdsUpChange(StatusInput input, Problem problem) {
@@ -140,7 +138,8 @@ final class PendingCures {
         && problem.is(Category.EXPECTED_WAIT);
   }
 
-  private static boolean isInSpec(ObservedCluster observed, Problem problem) {
+  /** Returns whether the spec has an edit that ends this problem of the running servers. */
+  static boolean isInSpec(ObservedCluster observed, Problem problem) {
     if (problem.lacksRoom()) {
       return RoomAdvice.isInSpec(observed, problem.subject());
     }

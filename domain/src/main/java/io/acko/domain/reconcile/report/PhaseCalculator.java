@@ -37,8 +37,9 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
    * Computes the phase. In every phase, the reason also names failing pods, missing members, and
    * any Aerospike node that is not a pod of this cluster (a foreign node).
    */
-  static PhaseCalculator of(StatusInput input, ClusterHealth health, List<Problem> podProblems) {
-    PhaseCalculator main = compute(input, health);
+  static PhaseCalculator of(
+      StatusInput input, ClusterHealth health, List<Problem> podProblems, Advisor advisor) {
+    PhaseCalculator main = compute(input, health, advisor);
     // While the servers form no cluster, every wait is only a consequence of that.
     List<Problem> notForming =
         podProblems.stream().filter(one -> one.reason() == Reason.CLUSTER_NOT_FORMING).toList();
@@ -57,7 +58,9 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
     String waitingEdits = HibernatedSpec.describeWaitingEdits(input.observed().resource());
     return new PhaseCalculator(
         main.phase,
-        Stream.concat(foreignNode, Stream.of(main.reason, Problem.describe(pods), waitingEdits))
+        Stream.concat(
+                foreignNode,
+                Stream.of(main.reason, Problem.describe(advisor.advise(pods)), waitingEdits))
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining("; ")),
         main.quoted);
@@ -88,10 +91,10 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
    * matches its spec and tools wait for that condition. A paused cluster is Ready if it would be
    * Ready without the pause.
    */
-  boolean isReady(StatusInput input, ClusterHealth health) {
+  boolean isReady(StatusInput input, ClusterHealth health, Advisor advisor) {
     if (phase == ClusterPhase.PAUSED) {
       return !pauseDelaysChange(input)
-          && progress(input, health).withBootstrap(input).isReady(input, health);
+          && progress(input, health, advisor).withBootstrap(input).isReady(input, health, advisor);
     }
     return phase == ClusterPhase.HIBERNATED
         ? input.unfinishedBootstrap().isEmpty()
@@ -139,7 +142,7 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
         failed ? ClusterPhase.ERROR : ClusterPhase.IN_PROGRESS, bootstrap.get().message());
   }
 
-  private static PhaseCalculator compute(StatusInput input, ClusterHealth health) {
+  private static PhaseCalculator compute(StatusInput input, ClusterHealth health, Advisor advisor) {
     if (input.mode() instanceof ReconcileMode.Deleting(List<WaitReason> waits)) {
       return new PhaseCalculator(ClusterPhase.DELETING, waits.getFirst().message());
     }
@@ -160,7 +163,7 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
               ClusterPhase.IN_PROGRESS,
               "Retrying after: "
                   + input.retries().problem().map(Problem::message).orElse(closed.message()));
-      case BreakerClosedState _ -> progress(input, health);
+      case BreakerClosedState _ -> progress(input, health, advisor);
     };
   }
 
@@ -168,7 +171,8 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
    * Computes the phase from the remaining work, without regard to a deletion, a pause or the
    * circuit breaker.
    */
-  private static PhaseCalculator progress(StatusInput input, ClusterHealth health) {
+  private static PhaseCalculator progress(
+      StatusInput input, ClusterHealth health, Advisor advisor) {
     ClusterPhase busy = activity(input, health);
     Optional<Problem> wait =
         input.retries().problem().or(() -> ChangeProblems.lostPod(input)).or(input::firstWait);
@@ -186,7 +190,7 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
     }
     if (!health.podProblems().isEmpty()) {
       return new PhaseCalculator(
-          busy, Problem.describe(health.podProblems()), health.podProblems());
+          busy, Problem.describe(advisor.advise(health.podProblems())), health.podProblems());
     }
     if (!health.allPodsReady()) {
       boolean onlyMigrating =
@@ -217,7 +221,7 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
           busy,
           "Waiting for pods to be restarted with the desired revision: " + String.join(", ", pods));
     }
-    return stability(input, health, busy);
+    return stability(input, health, advisor, busy);
   }
 
   /**
@@ -226,7 +230,7 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
    * @param busy the phase to report if work other than migrations remains
    */
   private static PhaseCalculator stability(
-      StatusInput input, ClusterHealth health, ClusterPhase busy) {
+      StatusInput input, ClusterHealth health, Advisor advisor, ClusterPhase busy) {
     if (health.membershipProblem().isPresent()) {
       return new PhaseCalculator(busy, health.membershipProblem().get());
     }
@@ -249,10 +253,10 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
     // stop-writes, changes only the reason and the conditions.
     return new PhaseCalculator(
         ClusterPhase.COMPLETED,
-        health.serviceProblems().stream()
+        health.service().all().stream()
             .filter(Problem::needsPerson)
             .findFirst()
-            .map(problem -> Problem.describe(List.of(problem)))
+            .map(problem -> Problem.describe(advisor.advise(List.of(problem))))
             .orElse("Cluster is healthy and stable"));
   }
 

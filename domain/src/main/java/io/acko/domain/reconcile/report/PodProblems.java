@@ -5,7 +5,6 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.state.topology.RemovedMembers;
-import io.acko.domain.status.Category;
 import io.acko.domain.status.Member;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
@@ -19,35 +18,15 @@ import java.util.stream.Stream;
 final class PodProblems {
   private PodProblems() {}
 
-  /**
-   * Returns the problems. If a pod's failure explains why its Aerospike node is missing, both
-   * problems get the pod's advice, so that the user does not see conflicting actions.
-   */
+  /** Returns the problems, most urgent first. */
   static List<Problem> of(
       StatusInput input, List<Problem> ofPods, SortedMap<String, Member> members) {
-    List<Problem> causes = Stream.concat(notRestored(input), ofPods.stream()).toList();
-    List<Problem> all = new ArrayList<>(causes);
-    members.forEach(
-        (pod, member) ->
-            missing(input, pod, member)
-                .map(problem -> withCause(problem, causes))
-                .ifPresent(all::add));
+    List<Problem> all = new ArrayList<>(notRestored(input).toList());
+    all.addAll(ofPods);
+    members.forEach((pod, member) -> missing(input, pod, member).ifPresent(all::add));
     List<String> split =
         reported(input, all).stream().filter(PodProblems::isSplit).map(Problem::subject).toList();
-    FormationProblem.of(input, split)
-        .ifPresent(
-            formation -> {
-              all.replaceAll(
-                  problem ->
-                      problem.is(Category.MEMBER)
-                          ? withCause(problem, List.of(formation))
-                          : problem);
-              all.add(formation);
-            });
-
-    ClusterKey key = input.observed().resource().key();
-    all.replaceAll(
-        problem -> problem.withAction(withNames(problem.action(), problem.subject(), key)));
+    FormationProblem.of(input, split).ifPresent(all::add);
     all.sort(Problem.BY_URGENCY);
     return all;
   }
@@ -69,23 +48,6 @@ final class PodProblems {
 
   private static boolean isSplit(Problem problem) {
     return problem.reason() == Reason.MEMBER_SPLIT;
-  }
-
-  /**
-   * Inserts the names of the pod and the cluster into the commands of a general piece of advice.
-   */
-  static String withNames(String action, String pod, ClusterKey key) {
-    return action
-        .replaceAll("kubectl (describe pod|logs)", "$0 " + pod + " -n " + key.namespace())
-        .replace("NAME --pod POD", key.name() + " -n " + key.namespace() + " --pod " + pod);
-  }
-
-  private static Problem withCause(Problem member, List<Problem> causes) {
-    return causes.stream()
-        .filter(cause -> cause.subjects().contains(member.subject()))
-        .findFirst()
-        .map(cause -> member.withAction(cause.action()))
-        .orElse(member);
   }
 
   private static Optional<Problem> missing(StatusInput input, String pod, Member member) {
@@ -117,8 +79,12 @@ final class PodProblems {
         member.state() == Member.State.SPLIT
             ? "; if clients still reached it after the split, acknowledged updates can be undone"
             : "";
+    ClusterKey key = input.observed().resource().key();
     return Reason.of(member.state().text())
-        .map(reason -> new Problem(reason, pod, pod + " " + state + node + danger));
+        .map(
+            reason ->
+                new Problem(
+                    reason, pod, pod + " " + state + node + danger, reason.advice(key, pod)));
   }
 
   /**

@@ -100,7 +100,7 @@ record ProblemEvents(ClusterStatus before, ClusterStatus after) {
     String kind = hasEndEvent(first) ? first.reason().category().name() : first.reason().text();
     return ClusterEvent.warning(
         name,
-        prefix + Problem.describe(problems),
+        prefix + Problem.report(problems),
         kind + "/" + subjects(problems) + "/" + occasion(first));
   }
 

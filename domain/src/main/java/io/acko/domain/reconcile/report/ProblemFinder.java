@@ -1,7 +1,7 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.disruption.facts.ForeignNodes;
-import io.acko.domain.failure.LastResort;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.observation.ObservedCluster;
@@ -41,6 +41,7 @@ final class ProblemFinder {
       ClusterHealth health,
       List<Problem> pods,
       ReplicaPlacement placement,
+      Advisor advisor,
       ClusterStatus next) {
     List<Problem> all = new ArrayList<>(PodProblems.reported(input, pods));
     PlannedChange planned = new PlannedChange(input, pods, next.migration());
@@ -48,7 +49,7 @@ final class ProblemFinder {
     HoldProblem.of(input, planned, next).ifPresent(all::add);
     IncompleteClusterProblem.of(input).ifPresent(all::add);
     all.addAll(DataProblems.of(input, pods, planned));
-    all.addAll(health.serviceProblems());
+    all.addAll(health.service().all());
     all.addAll(FeatureProblems.of(input));
     all.addAll(PdbProblems.of(input));
     all.addAll(notes(input, health));
@@ -83,13 +84,19 @@ final class ProblemFinder {
     input
         .unfinishedBootstrap()
         .filter(state -> state.stage() == BootstrapState.Stage.FAILED)
-        .ifPresent(state -> all.add(new Problem(Reason.BOOTSTRAP_FAILED, state.message())));
+        .ifPresent(
+            state ->
+                all.add(
+                    new Problem(
+                        Reason.BOOTSTRAP_FAILED,
+                        "",
+                        new Obstacle(state.message(), state.lastResorts()))));
     // The reason of the phase omits last resorts. A wait that only the phase reports is therefore
     // listed if it has one, unless pods are returning as planned or a lost pod is the real
     // obstacle.
     input
         .firstWait()
-        .filter(wait -> !all.contains(wait) && !LastResort.in(wait.message()).isEmpty())
+        .filter(wait -> !all.contains(wait) && !wait.advice().lastResorts().isEmpty())
         .filter(_ -> planned.problem().isEmpty() && ChangeProblems.lostPod(input).isEmpty())
         .ifPresent(wait -> all.add(wait.withSeverity(Problem.Severity.INFO)));
 
@@ -102,8 +109,8 @@ final class ProblemFinder {
     }
     List<Problem> advised =
         next.phase().equals(Optional.of(ClusterPhase.COMPLETED))
-            ? all
-            : PendingCures.ofServers(input, all);
+            ? advisor.advise(all)
+            : advisor.adviseDuringChange(all);
     return advised.stream().sorted(Problem.BY_URGENCY).map(ProblemFinder::shortened).toList();
   }
 
@@ -196,12 +203,7 @@ final class ProblemFinder {
         .toList();
   }
 
-  /** Limits the length of the message, and moves its last resorts to the end. */
   private static Problem shortened(Problem problem) {
-    String message =
-        TextTruncation.truncate(LastResort.omit(problem.message()), MESSAGE_BYTES)
-            + LastResort.textsIn(problem.message());
-    return new Problem(
-        problem.reason(), problem.severity(), problem.subject(), message, problem.action());
+    return problem.withMessage(TextTruncation.truncate(problem.message(), MESSAGE_BYTES));
   }
 }

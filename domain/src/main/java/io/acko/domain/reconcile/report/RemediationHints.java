@@ -31,14 +31,6 @@ public final class RemediationHints {
   }
 
   /**
-   * Returns the action for the last failure; empty if failures of several reasons are being
-   * retried.
-   */
-  static Optional<String> action(CircuitBreaker breaker) {
-    return lastReason(breaker).map(FailureReason::clusterAdvice);
-  }
-
-  /**
    * Returns the reason of the last failure; empty if failures of several reasons are being retried.
    */
   public static Optional<FailureReason> lastReason(CircuitBreaker breaker) {
@@ -55,7 +47,7 @@ public final class RemediationHints {
 
   /** Returns {@link FailureReason#clusterAdvice} as a sentence. */
   public static String forCluster(FailureReason reason) {
-    return sentence(reason.clusterAdvice());
+    return sentence(reason.clusterAdvice().text());
   }
 
   /** Returns {@link FailureReason#advice} as a sentence. */

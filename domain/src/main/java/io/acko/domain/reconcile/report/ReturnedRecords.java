@@ -81,10 +81,7 @@ record ReturnedRecords(String pod, double copyBytes) {
             returned ->
                 "%s. The start of %s has brought deleted records back from its storage, and they stay until your application deletes them again"
                     .formatted(problem.message(), returned.pod()))
-        .map(
-            message ->
-                new Problem(problem.reason(), problem.subject(), message)
-                    .withAction(problem.action()))
+        .map(problem::withMessage)
         .orElse(problem);
   }
 

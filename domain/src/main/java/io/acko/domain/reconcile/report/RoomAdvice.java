@@ -6,7 +6,7 @@ import io.acko.domain.capacity.Headroom;
 import io.acko.domain.capacity.Layout;
 import io.acko.domain.capacity.TighterLimits;
 import io.acko.domain.capacity.Usage;
-import io.acko.domain.failure.LastResort;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.manifest.SchedulingConstraints;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.BreachedLimit;
@@ -51,27 +51,19 @@ final class RoomAdvice {
   }
 
   /**
-   * Replaces the general advice of each problem that more room would end. The general advice stays
-   * if the usage is unknown, or if no edit is found.
+   * Returns the advice for one of the problems that more room would end. It is empty for any other
+   * problem, if the usage is unknown, or if no edit is found.
+   *
+   * @param all the problems of the running servers
    */
-  static List<Problem> addTo(List<Problem> problems, ObservedCluster observed) {
+  static Optional<Advice> of(Problem problem, List<Problem> all, ObservedCluster observed) {
     List<Problem> lacking =
-        problems.stream()
-            .filter(problem -> problem.lacksRoom() && !evictsWithoutThreshold(problem, observed))
+        all.stream()
+            .filter(one -> one.lacksRoom() && !evictsWithoutThreshold(one, observed))
             .toList();
-    if (lacking.isEmpty()) {
-      return problems;
-    }
-    Optional<RoomAdvice> advice = of(observed);
-    return problems.stream()
-        .map(
-            problem ->
-                advice
-                    .filter(_ -> lacking.contains(problem))
-                    .flatMap(one -> one.action(problem, lacking))
-                    .map(problem::withAction)
-                    .orElse(problem))
-        .toList();
+    return lacking.contains(problem)
+        ? of(observed).flatMap(room -> room.advice(problem, lacking))
+        : Optional.empty();
   }
 
   /**
@@ -156,16 +148,17 @@ final class RoomAdvice {
     return layout;
   }
 
-  private Optional<String> action(Problem problem, List<Problem> lacking) {
+  private Optional<Advice> advice(Problem problem, List<Problem> lacking) {
     Set<String> names =
         lacking.stream().map(Problem::subject).collect(Collectors.toCollection(TreeSet::new));
     ClusterCapacity cluster = expected(names);
     if (new Headroom(cluster, Set.of(problem.subject())).isEnough()
         && (!settled || endsByItself(problem))) {
       return Optional.of(
-          settled
-              ? "wait, because the namespace has enough room again; this report ends by itself"
-              : "the spec has enough room, so bring back any missing pod and wait for the migrations");
+          Advice.of(
+              settled
+                  ? "wait, because the namespace has enough room again; this report ends by itself"
+                  : "the spec has enough room, so bring back any missing pod and wait for the migrations"));
     }
 
     boolean onlyQuotas =
@@ -177,8 +170,8 @@ final class RoomAdvice {
             && lacking.stream().anyMatch(one -> one.reason() == Reason.SET_QUOTA);
     Headroom headroom = new Headroom(cluster, names);
     // A quota is a limit that the user has chosen, and no reason to add machines.
-    Optional<String> edit = onlyQuotas ? headroom.settings() : edits(headroom);
-    return edit.map(text -> text + LastResort.textsIn(problem.action()));
+    Optional<Advice> edit = onlyQuotas ? headroom.settings().map(Advice::of) : edits(headroom);
+    return edit.map(advice -> advice.or(problem.advice().lastResorts()));
   }
 
   /** Returns the cluster of the spec, with all records that it must hold. */
@@ -217,8 +210,11 @@ final class RoomAdvice {
                                     || !storage.fullSets().isEmpty()));
   }
 
-  private Optional<String> edits(Headroom headroom) {
-    return headroom.size().map(size -> addPods(size, headroom)).or(headroom::settings);
+  private Optional<Advice> edits(Headroom headroom) {
+    return headroom
+        .size()
+        .map(size -> addPods(size, headroom))
+        .or(() -> headroom.settings().map(Advice::of));
   }
 
   /**
@@ -226,11 +222,11 @@ final class RoomAdvice {
    * Kubernetes node, the advice starts with the nodes that it needs. Only the user knows whether
    * such nodes can be had, for example from an autoscaler.
    */
-  private String addPods(int size, Headroom headroom) {
+  private Advice addPods(int size, Headroom headroom) {
     ClusterKey key = observed.resource().key();
     String edit = "raise spec.size to %d, which restarts no pod".formatted(size);
     String command =
-        "; to add the pods, run: kubectl patch asc %s -n %s --type=merge -p '{\"spec\":{\"size\":%d}}'"
+        "kubectl patch asc %s -n %s --type=merge -p '{\"spec\":{\"size\":%d}}'"
             .formatted(key.name(), key.namespace(), size);
     boolean restarts = headroom.needsRestart();
     boolean mayRestart =
@@ -242,18 +238,21 @@ final class RoomAdvice {
             && headroom.namespaces().stream()
                 .anyMatch(name -> ReturnedRecords.in(observed, name).isPresent());
     if (podsCanShareNodes()) {
-      return edit + settings.filter(_ -> !returnsRecords).map(", or "::concat).orElse("") + command;
+      return Advice.of(
+          settings.filter(_ -> !returnsRecords).map(other -> other + ", or ").orElse("") + edit,
+          command);
     }
     String sideEffect = returnsRecords ? againstReturningRecords() : "";
-    return settings
+    String action =
+        settings
             .map(
                 other ->
                     "if %d Kubernetes nodes can each run one of these pods, %s; otherwise %s%s"
                         .formatted(size, edit, other, sideEffect))
             .orElse(
                 "provide %d Kubernetes nodes that can each run one of these pods, and %s"
-                    .formatted(size, edit))
-        + command;
+                    .formatted(size, edit));
+    return Advice.of(action + "; to add the pods", command);
   }
 
   /**

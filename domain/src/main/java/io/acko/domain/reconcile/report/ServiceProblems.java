@@ -4,6 +4,7 @@ import io.acko.domain.aerospike.diff.ExpectedConfig;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.capacity.Limit;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
@@ -38,15 +39,37 @@ final class ServiceProblems {
   private static final String END_PAUSE =
       "set the values that you changed by hand back with asinfo -v set-config; keep migrate-threads 0 out of the spec, because it stops all migrations";
 
-  private ServiceProblems() {}
+  private final ObservedCluster observed;
+  private final List<Problem> all;
+
+  /** Whether the problems that lack room come from the status, and so have their advice already. */
+  private final boolean reusesWarnings;
+
+  private ServiceProblems(ObservedCluster observed, List<Problem> all, boolean reusesWarnings) {
+    this.observed = observed;
+    this.all = all.stream().sorted(Problem.BY_URGENCY).toList();
+    this.reusesWarnings = reusesWarnings;
+  }
+
+  /** Returns one problem per cause and namespace, most urgent first. */
+  List<Problem> all() {
+    return all;
+  }
+
+  /** Returns the edit that ends a lack of room; empty for other problems, or if none is found. */
+  Optional<Advice> room(Problem problem) {
+    return reusesWarnings || !problem.lacksRoom()
+        ? Optional.empty()
+        : RoomAdvice.of(problem, all, observed);
+  }
 
   /**
-   * Returns one problem per cause and namespace, most urgent first.
+   * Finds the problems.
    *
    * @param changesConfig whether a configuration change is pending. Differences from the spec are
    *     then expected, and are not reported
    */
-  static List<Problem> of(
+  static ServiceProblems of(
       ObservedCluster observed,
       SortedMap<String, NamespaceStatus> namespaces,
       boolean changesConfig,
@@ -78,9 +101,9 @@ final class ServiceProblems {
     if (isUnchanged(observed, namespaces) && areSameWarnings(stored, current)) {
       problems.removeAll(current);
       problems.addAll(stored);
-      return problems.stream().sorted(Problem.BY_URGENCY).toList();
+      return new ServiceProblems(observed, problems, /* reusesWarnings= */ true);
     }
-    return RoomAdvice.addTo(problems, observed).stream().sorted(Problem.BY_URGENCY).toList();
+    return new ServiceProblems(observed, problems, /* reusesWarnings= */ false);
   }
 
   private static boolean isUnchanged(
@@ -110,8 +133,10 @@ final class ServiceProblems {
     if (first.reason() == Reason.CLOCK_SKEW) {
       // One wrong clock stops writes on every pod, so a list of these pods would hide the cause.
       return new Problem(
-              first.reason(), first.namespace(), subject + effect(first) + ": " + first.figure())
-          .withAction(first.remedy());
+          first.reason(),
+          first.namespace(),
+          subject + effect(first) + ": " + first.figure(),
+          first.remedy());
     }
     String pods =
         faults.stream().map(ServiceFault::pod).distinct().collect(Collectors.joining(", "));
@@ -120,10 +145,10 @@ final class ServiceProblems {
             ? ""
             : " (" + first.pod() + ")";
     return new Problem(
-            first.reason(),
-            first.namespace(),
-            subject + effect(first) + " on " + pods + ": " + first.figure() + source)
-        .withAction(first.remedy());
+        first.reason(),
+        first.namespace(),
+        subject + effect(first) + " on " + pods + ": " + first.figure() + source,
+        first.remedy());
   }
 
   private static String effect(ServiceFault fault) {
@@ -160,9 +185,13 @@ final class ServiceProblems {
             ? noRoomForNodeLoss(observed, name)
             : nearlyFull(observed, name, status, reason);
     return current
-        .or(() -> observed.status().problems().stream().filter(general::isSameAs).findFirst())
-        .orElse(general)
-        .withAction(reason.action());
+        .or(
+            () ->
+                observed.status().problems().stream()
+                    .filter(general::isSameAs)
+                    .findFirst()
+                    .map(stored -> general.withMessage(stored.message())))
+        .orElse(general);
   }
 
   private static Optional<Problem> noRoomForNodeLoss(ObservedCluster observed, String name) {
@@ -239,8 +268,7 @@ final class ServiceProblems {
                         + one.getKey())
             .collect(Collectors.joining("; "));
     int more = podsByDifference.size() - MAX_DIFFERENCES;
-    Problem drift =
-        new Problem(Reason.CONFIG_DRIFT, more > 0 ? shown + "; and " + more + " more" : shown);
+    String message = more > 0 ? shown + "; and " + more + " more" : shown;
     // A hold looks like a manual pause if the limit of incoming migrations was set during it.
     boolean isPaused =
         observed.aerospike().nodes().values().stream()
@@ -250,6 +278,7 @@ final class ServiceProblems {
                 config ->
                     config.has(RunningConfig.SERVICE, MigrationRequest.THREADS, "0")
                         && !MigrationRequest.isHeld(config));
-    return Optional.of(isPaused ? drift.withAction(END_PAUSE) : drift);
+    Advice advice = isPaused ? Advice.of(END_PAUSE) : Reason.CONFIG_DRIFT.advice();
+    return Optional.of(new Problem(Reason.CONFIG_DRIFT, "", message, advice));
   }
 }

@@ -1,6 +1,5 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.failure.LastResort;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.BackupResource;
@@ -81,13 +80,17 @@ public final class StatusCalculator {
         ClusterHealth.of(input.inEffect(), resource.spec(), input.now(), input.cache());
     SortedMap<String, Member> members = MemberTracker.of(input);
     List<Problem> pods = PodProblems.of(input, health.podProblems(), members);
+    Advisor advisor = new Advisor(input, health, pods);
+
     // A new cluster may restore a backup (spec.bootstrap). The status shows "phase", which is not
     // Completed until that restore has ended. "ofSpec" ignores the restore, so the spec counts as
     // applied meanwhile. The validation of updates needs an applied spec to protect the restored
     // data.
-    PhaseCalculator ofSpec = PhaseCalculator.of(input, health, PodProblems.reported(input, pods));
+    PhaseCalculator ofSpec =
+        PhaseCalculator.of(input, health, PodProblems.reported(input, pods), advisor);
     boolean completed = ofSpec.phase() == ClusterPhase.COMPLETED;
     PhaseCalculator phase = ofSpec.withBootstrap(input);
+    boolean ready = phase.isReady(input, health, advisor);
     // A spec is first accepted, and then rolled out. These three specs can therefore differ:
     // - current: the spec that the resource has now
     // - valid: the last accepted spec, whose rollout may be unfinished
@@ -109,10 +112,10 @@ public final class StatusCalculator {
             .faultTolerance(placement.faultTolerance().filter(_ -> !input.removedPod()))
             .copies(CopyCounter.of(input, applied))
             .phase(Optional.of(phase.phase()))
-            .phaseReason(TextTruncation.truncate(LastResort.omit(phase.reason()), REASON_BYTES))
+            .phaseReason(TextTruncation.truncate(phase.reason(), REASON_BYTES))
             .size(health.ready())
             .health(health.ready() + "/" + health.desired())
-            .milestones(MilestoneTracker.of(input, health, phase.isReady(input, health), completed))
+            .milestones(MilestoneTracker.of(input, health, ready, completed))
             .pods(PodStatusCalculator.of(input))
             .observedGeneration(resource.generation())
             .selector(resource.names().selectorText())
@@ -126,8 +129,7 @@ public final class StatusCalculator {
             .migration(migration)
             .progress(ProgressCalculator.of(input, health, ofSpec.phase(), migration))
             .failedReconcileCount(input.breaker().state().failures())
-            .lastReconcileError(
-                TextTruncation.truncate(LastResort.omit(input.breaker().message()), ERROR_BYTES))
+            .lastReconcileError(TextTruncation.truncate(input.breaker().message(), ERROR_BYTES))
             .breaker(input.breaker())
             .members(members)
             .pendingRestartPods(health.outdated())
@@ -139,8 +141,13 @@ public final class StatusCalculator {
             .lastBackup(lastBackup(input.observed()))
             .build();
     next =
-        next.toBuilder().problems(ProblemFinder.find(input, health, pods, placement, next)).build();
-    next = next.toBuilder().conditions(ConditionCalculator.of(input, health, phase, next)).build();
+        next.toBuilder()
+            .problems(ProblemFinder.find(input, health, pods, placement, advisor, next))
+            .build();
+    next =
+        next.toBuilder()
+            .conditions(ConditionCalculator.of(input, health, phase, ready, next))
+            .build();
     if (next.equals(before)) {
       return before;
     }
@@ -194,7 +201,7 @@ public final class StatusCalculator {
             first ->
                 before.toBuilder()
                     .phase(Optional.of(ClusterPhase.DELETING))
-                    .phaseReason(LastResort.omit(first.message()))
+                    .phaseReason(first.message())
                     .progress(Optional.empty())
                     .faultTolerance(Optional.empty())
                     .copies(new TreeMap<>())

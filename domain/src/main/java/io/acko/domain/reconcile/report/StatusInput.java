@@ -2,6 +2,7 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.observation.ObservedCluster;
@@ -25,6 +26,7 @@ import java.util.Optional;
  *     instead
  * @param changedObjects whether the reconcile changed objects, which makes the observation outdated
  * @param removedPod whether the reconcile evicted or deleted a pod to restart it
+ * @param failure what has kept this reconcile from applying the spec, if it has tried
  * @param protectionFailure the failure of a write that lets pods start or keeps drains safe, such
  *     as a PDB update
  * @param breaker the circuit breaker after the reconcile
@@ -41,6 +43,7 @@ public record StatusInput(
     boolean changedObjects,
     boolean removedPod,
     Optional<Problem> protectionFailure,
+    Optional<Failure> failure,
     CircuitBreaker breaker,
     PersistedOperatorState operatorState,
     List<ValidationFinding> warnings,

@@ -2,6 +2,7 @@ package io.acko.domain.state.scaleup;
 
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.failure.LastResort;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.Leftovers;
 import io.acko.domain.observation.ObservedCluster;
@@ -36,7 +37,7 @@ public final class StalePvcCheck {
   private StalePvcCheck() {}
 
   /** Returns the reason why an additional pod cannot be created; empty if it can be created. */
-  public static Optional<String> blocker(ObservedCluster observed, Rack rack, int ordinal) {
+  public static Optional<Obstacle> blocker(ObservedCluster observed, Rack rack, int ordinal) {
     ClusterResource resource = observed.resource();
     String pod = resource.names().pod(rack.id(), ordinal);
     // A recreated cluster must get all its former pods at once. If its StatefulSet were created
@@ -77,34 +78,36 @@ public final class StalePvcCheck {
     return discards;
   }
 
-  private static Optional<String> blocker(
+  private static Optional<Obstacle> blocker(
       ObservedCluster observed, Rack rack, String pod, Volume volume, ObservedObject pvc) {
     if (pvc.terminating()) {
       return Optional.of(
-          named(pvc.ref())
-              + " of a previous pod "
-              + pod
-              + " is being deleted"
-              + Leftovers.finalizers(pvc.body()));
+          Obstacle.of(
+              named(pvc.ref())
+                  + " of a previous pod "
+                  + pod
+                  + " is being deleted"
+                  + Leftovers.finalizers(pvc.body())));
     }
     if (isErasePending(VolumeInitState.of(pvc), mark(observed, rack, volume))) {
       return Optional.empty(); // It is unused or already marked for wiping, so it will be erased.
     }
     if (isAllowed(observed.resource(), pod)) {
       return needsWipe(observed, rack, volume, pvc)
-          ? Optional.of(named(pvc.ref()) + wipeMessage(observed, rack, volume))
+          ? Optional.of(wipe(observed, rack, volume).after(named(pvc.ref())))
           : Optional.empty();
     }
     return isStale(observed, rack, pvc)
         ? Optional.of(
-            named(pvc.ref())
-                + " holds stale data of a previous pod "
-                + pod
-                + ", which could bring deleted records back"
-                + LastResort.offer("delete " + named(pvc.ref()), "its old data is discarded")
-                + LastResort.offer(
+            Obstacle.of(
+                named(pvc.ref())
+                    + " holds stale data of a previous pod "
+                    + pod
+                    + ", which could bring deleted records back",
+                new LastResort("delete " + named(pvc.ref()), "its old data is discarded"),
+                new LastResort(
                     "to reuse the PVC, add " + pod + " to the annotation " + ANNOTATION,
-                    "deleted records can return"))
+                    "deleted records can return")))
         : Optional.empty();
   }
 
@@ -130,15 +133,17 @@ public final class StalePvcCheck {
         || (!owned && observed.resource().status().appliedSpec().isPresent());
   }
 
-  private static String wipeMessage(ObservedCluster observed, Rack rack, Volume volume) {
+  private static Obstacle wipe(ObservedCluster observed, Rack rack, Volume volume) {
     return mark(observed, rack, volume).isPresent()
-        ? " will be wiped (wipeMethod " + volume.wipe().text() + ") once the cluster is stable"
-        : " cannot be wiped (wipeMethod "
-            + volume.wipe().text()
-            + ") because its StatefulSet was created without volume initialization"
-            + LastResort.offer("delete the PVC", "its old data is discarded")
-            + LastResort.offer(
-                "set wipeMethod to none to reuse its data", "deleted records can return");
+        ? Obstacle.of(
+            " will be wiped (wipeMethod " + volume.wipe().text() + ") once the cluster is stable")
+        : Obstacle.of(
+            " cannot be wiped (wipeMethod "
+                + volume.wipe().text()
+                + ") because its StatefulSet was created without volume initialization",
+            new LastResort("delete the PVC", "its old data is discarded"),
+            new LastResort(
+                "set wipeMethod to none to reuse its data", "deleted records can return"));
   }
 
   /** Returns whether the PVC is stale, has a wipe method, and is not yet marked for wiping. */

@@ -1,6 +1,5 @@
 package io.acko.domain.state.storage;
 
-import io.acko.domain.failure.LastResort;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.Quantity;
 import io.acko.domain.json.Timestamps;
@@ -232,7 +231,7 @@ public record Pvc(ObservedObject object, String volume, int rack, String statefu
   public Optional<String> resizeError() {
     return condition("ControllerResizeError")
         .or(() -> condition("NodeResizeError"))
-        .map(one -> LastResort.disarm(one.text("message").orElse("the resize failed")));
+        .map(one -> one.text("message").orElse("the resize failed"));
   }
 
   /**

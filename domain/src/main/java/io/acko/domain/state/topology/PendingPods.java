@@ -1,6 +1,8 @@
 package io.acko.domain.state.topology;
 
+import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.LastResort;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.RejectionRules;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.CopiedRack;
@@ -157,8 +159,12 @@ public final class PendingPods {
         : Problem.Severity.WARNING;
   }
 
-  private static Problem problem(Reason reason, String pod, String text) {
-    return new Problem(reason, pod, pod + ": " + text);
+  private Problem problem(Reason reason, String pod, String text) {
+    return problem(reason, pod, text, reason.advice(observed.resource().key(), pod));
+  }
+
+  private static Problem problem(Reason reason, String pod, String text, Advice advice) {
+    return new Problem(reason, pod, pod + ": " + text, advice);
   }
 
   /**
@@ -256,9 +262,9 @@ public final class PendingPods {
                   problem(
                           past.reason(),
                           pod.name(),
-                          "the server runs again after an unplanned stop, and is rejoining the cluster or receiving data")
-                      .withSeverity(Problem.Severity.INFO)
-                      .withAction("wait until the pod is ready"));
+                          "the server runs again after an unplanned stop, and is rejoining the cluster or receiving data",
+                          Advice.of("wait until the pod is ready"))
+                      .withSeverity(Problem.Severity.INFO));
     }
     return failure(pod, now).or(() -> pending(pod, now)).or(() -> copied(pod, now));
   }
@@ -274,9 +280,9 @@ public final class PendingPods {
                         Reason.POD_PENDING,
                         pod.name(),
                         "the server does not start, because ConfigMap %s was written for the Kubernetes namespace %s"
-                            .formatted(observed.names().configMap(rack.id()).name(), rack.origin()))
-                    .withAction(
-                        "wait until the operator has rewritten the ConfigMap; it does not do that while the cluster is paused or its spec is blocked")
+                            .formatted(observed.names().configMap(rack.id()).name(), rack.origin()),
+                        Advice.of(
+                            "wait until the operator has rewritten the ConfigMap; it does not do that while the cluster is paused or its spec is blocked"))
                     .withSeverity(severityOfWait(pod, now)));
   }
 
@@ -322,18 +328,17 @@ public final class PendingPods {
   }
 
   private Optional<Problem> pending(ObservedPod pod, Instant now) {
-    String action =
+    Advice advice =
         pod.awaitsNode() && !topology.isSurplus(pod.name())
-            ? remedy(pod) + ", or relax its requests and constraints"
-            : Reason.POD_PENDING.action();
+            ? Advice.of(remedy(pod) + ", or relax its requests and constraints")
+            : Reason.POD_PENDING.advice();
     return topology
         .forPod(pod.name())
         .flatMap(set -> notStarted(set, pod))
         .or(pod::problem)
         .map(
             text ->
-                problem(Reason.POD_PENDING, pod.name(), text)
-                    .withAction(action)
+                problem(Reason.POD_PENDING, pod.name(), text, advice)
                     .withSeverity(severityOfWait(pod, now)));
   }
 
@@ -460,8 +465,8 @@ public final class PendingPods {
    */
   private static Problem rejected(String pod, String error) {
     String advice = RejectionRules.classifyQuoted(answerIn(error)).advice();
-    return problem(Reason.POD_NOT_CREATED, pod, error)
-        .withAction(advice + "; " + CONTROLLER_RETRIES);
+    return problem(
+        Reason.POD_NOT_CREATED, pod, error, Advice.of(advice + "; " + CONTROLLER_RETRIES));
   }
 
   /** Returns the API server's own message from a pod creation error. */
@@ -601,23 +606,23 @@ public final class PendingPods {
   }
 
   /**
-   * Returns the message for a running server that blocks a change and may never become ready by
+   * Returns the obstacle of a running server that blocks a change and may never become ready by
    * itself.
    */
-  public static String mayHang(String pod) {
-    return pod + " is running but not ready" + offerToDelete(pod);
+  public static Obstacle mayHang(String pod) {
+    return Obstacle.of(pod + " is running but not ready", offerToDelete(pod));
   }
 
   /** Returns the last resort for an unready pod that blocks a change. */
-  public static String offerToDelete(String pod) {
-    return LastResort.offer(
+  public static LastResort offerToDelete(String pod) {
+    return new LastResort(
         "if the pod stays unready, kubectl delete pod " + pod + " unblocks the change",
         "this loses the records that only this pod holds outside a PVC, or in a data file that the spec no longer uses");
   }
 
   /** Returns the last resort for a pod that cannot be scheduled. */
-  public static String offerToIgnore(String pod) {
-    return LastResort.offer(
+  public static LastResort offerToIgnore(String pod) {
+    return new LastResort(
         "continue without " + pod + " by raising spec.rackConfig.maxIgnorablePods",
         "the safety checks no longer wait for that pod, and its records have one copy less");
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
+import io.acko.domain.FullText;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.breaker.CircuitBreaker;
@@ -150,7 +151,9 @@ class SuccessorCheckTest {
     "ADMITTED, BOTH_TAINTED, Kubernetes node"
   })
   void theAdviceNamesTheCureAndThenTheOverride(DryRun dryRun, Hosts hosts, String cure) {
-    assertThat(obstacle(answered(dryRun, hosts), RESTART).orElseThrow().problem().action())
+    assertThat(
+            FullText.of(
+                obstacle(answered(dryRun, hosts), RESTART).orElseThrow().problem().advice()))
         .containsSubsequence(cure, "spec.lifecycle.preflight");
   }
 
@@ -321,7 +324,7 @@ class SuccessorCheckTest {
     ObservedCluster observed = cluster.observed().withUnwatched(read(hosts));
 
     Optional<String> obstacle =
-        SuccessorCheck.moveObstacle(observed, observed.pod(POD).orElseThrow());
+        SuccessorCheck.moveObstacle(observed, observed.pod(POD).orElseThrow()).map(FullText::of);
 
     if (expected == null) {
       assertThat(obstacle).isEmpty();

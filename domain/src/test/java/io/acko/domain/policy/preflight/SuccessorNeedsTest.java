@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
+import io.acko.domain.FullText;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.facts.DisruptionRequest;
@@ -75,7 +76,7 @@ class SuccessorNeedsTest {
     if (action == null) {
       assertThat(obstacle(cluster)).isEmpty();
     } else {
-      assertThat(obstacle(cluster).orElseThrow().action()).contains(action);
+      assertThat(FullText.of(obstacle(cluster).orElseThrow().advice())).contains(action);
     }
     assertThat(SuccessorCheck.holdsUpRestart(answered(cluster), cluster.now()))
         .isEqualTo(action != null);

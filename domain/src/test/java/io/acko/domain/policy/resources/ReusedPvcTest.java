@@ -22,6 +22,7 @@ import io.acko.domain.state.storage.VolumeInitState;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import io.acko.domain.FullText;
 
 /** Tests the reuse of PVCs that a scaled-down pod left behind. */
 class ReusedPvcTest {
@@ -36,7 +37,7 @@ class ReusedPvcTest {
 
     assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(2);
     assertThat(StalePvcCheck.blocker(cluster.observed(), Rack.IMPLICIT, 2))
-        .hasValueSatisfying(why -> assertThat(why).contains("will be wiped"));
+        .hasValueSatisfying(why -> assertThat(FullText.of(why)).contains("will be wiped"));
     WriteStep.Annotate step = (WriteStep.Annotate) steps(cluster).getFirst();
     ObservedObject pvc = cluster.observed().object(CLAIM).orElseThrow();
     assertThat(step)
@@ -104,7 +105,7 @@ class ReusedPvcTest {
     assertThat(steps(cluster)).isEmpty();
     assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(2);
     assertThat(StalePvcCheck.blocker(cluster.observed(), Rack.IMPLICIT, 2))
-        .hasValueSatisfying(why -> assertThat(why).contains("cannot be wiped", "delete the PVC"));
+        .hasValueSatisfying(why -> assertThat(FullText.of(why)).contains("cannot be wiped", "delete the PVC"));
   }
 
   /** Returns a cluster scaling from two to three pods, with a stale PVC for the third. */

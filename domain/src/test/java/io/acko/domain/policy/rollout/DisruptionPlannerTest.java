@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.disruption.checks.FailedSafetyCheck;
 import io.acko.domain.disruption.checks.SafetyCheck;
+import io.acko.domain.failure.Obstacle;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,10 +15,11 @@ class DisruptionPlannerTest {
   void manyMessagesOfOneCheckHideNoOtherCheck() {
     List<FailedSafetyCheck> blockers =
         new ArrayList<>(
-            Collections.nCopies(7, new FailedSafetyCheck(SafetyCheck.NO_OTHER_DISRUPTION, "open")));
-    blockers.add(new FailedSafetyCheck(SafetyCheck.UNREADY_POD_IGNORABLE, "remedy"));
+            Collections.nCopies(
+                7, new FailedSafetyCheck(SafetyCheck.NO_OTHER_DISRUPTION, Obstacle.of("open"))));
+    blockers.add(new FailedSafetyCheck(SafetyCheck.UNREADY_POD_IGNORABLE, Obstacle.of("remedy")));
 
-    assertThat(DisruptionPlanner.summary(blockers))
+    assertThat(DisruptionPlanner.summary(blockers).message())
         .isEqualTo("open; ".repeat(5) + "remedy; and 2 more");
   }
 }

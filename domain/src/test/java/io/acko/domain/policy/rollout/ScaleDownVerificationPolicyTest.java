@@ -18,7 +18,6 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +37,7 @@ class ScaleDownVerificationPolicyTest {
     completeRemoval(cluster, rescale(cluster), "A1");
 
     assertThat(cluster.status().problems())
-        .extracting(Problem::action)
+        .extracting(problem -> problem.advice().text())
         .anyMatch(action -> action.startsWith("a scale-down has removed demo-0-2"))
         .noneMatch(action -> action.contains("rejoin"));
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
+import io.acko.domain.FullText;
 import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.facts.DataLossOverride;
@@ -162,7 +163,8 @@ class DataLossGuardPolicyTest {
 
     cluster.reconcile();
 
-    String action = cluster.status().problem(Reason.RESTART_FAILED).orElseThrow().action();
+    String action =
+        FullText.of(cluster.status().problem(Reason.RESTART_FAILED).orElseThrow().advice());
     assertThat(action.contains("revert")).isEqualTo(!hasLargerFile);
   }
 

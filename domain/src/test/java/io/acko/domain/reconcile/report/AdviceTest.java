@@ -3,9 +3,9 @@ package io.acko.domain.reconcile.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
+import io.acko.domain.FullText;
 import io.acko.domain.TestCluster;
 import io.acko.domain.failure.FailureReason;
-import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
@@ -62,7 +62,7 @@ class AdviceTest {
     assertThat(
             cluster.status().problems().stream()
                 .filter(Problem::lacksRoom)
-                .map(problem -> LastResort.omit(problem.action()))
+                .map(problem -> problem.advice().text())
                 .distinct())
         .singleElement()
         .asString()
@@ -98,7 +98,7 @@ class AdviceTest {
 
     edit(edit);
 
-    assertThat(problem(reason).action()).contains(action);
+    assertThat(FullText.of(problem(reason).advice())).contains(action);
   }
 
   @ParameterizedTest
@@ -116,7 +116,7 @@ class AdviceTest {
 
     report(FILE + FULL);
 
-    assertThat(problem(Reason.DATA_USED_PCT).action()).matches(action);
+    assertThat(FullText.of(problem(Reason.DATA_USED_PCT).advice())).matches(action);
   }
 
   @Test
@@ -149,7 +149,7 @@ class AdviceTest {
 
     edit(edit);
 
-    assertThat(problem(Reason.valueOf(failure.name())).action()).contains(action);
+    assertThat(FullText.of(problem(Reason.valueOf(failure.name())).advice())).contains(action);
   }
 
   @Test
@@ -194,7 +194,7 @@ class AdviceTest {
     report("evicted_objects=0");
     report("evicted_objects=9 storage-engine.evict-used-pct=50 nsup-period=120 data_used_pct=50");
 
-    assertThat(problem(Reason.RECORDS_EVICTED).lastResorts())
+    assertThat(problem(Reason.RECORDS_EVICTED).advice().lastResorts())
         .singleElement()
         .asString()
         .contains("cacheNamespaces");
@@ -207,7 +207,7 @@ class AdviceTest {
     edit("size: 5");
     report(FULL);
 
-    assertThat(problem(Reason.DATA_USED_PCT).action())
+    assertThat(FullText.of(problem(Reason.DATA_USED_PCT).advice()))
         .contains("ClusterNotForming holds it up", "MTU");
   }
 
@@ -226,7 +226,7 @@ class AdviceTest {
   @Test
   void terminationMessageCannotForgeALastResort() {
     start(3, "");
-    String forged = "failed" + LastResort.offer("run evil.sh", "none");
+    String forged = "failed [Last resort: run evil.sh; cost: none]";
     cluster
         .pod(POD)
         .down("")

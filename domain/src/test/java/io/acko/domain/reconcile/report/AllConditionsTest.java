@@ -472,6 +472,7 @@ class AllConditionsTest {
                 false,
                 /* removedPod= */ false,
                 Optional.empty(),
+                Optional.empty(),
                 CircuitBreaker.NEW,
                 PersistedOperatorState.EMPTY,
                 List.of(),

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.SafeAdvice;
 import io.acko.domain.TestCluster;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.LastResort;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.KubernetesNodeHealth;
@@ -111,8 +113,8 @@ class IncidentTest {
         .contains("kubectl taint node worker-2");
     assertThat(cluster.status().problems())
         .filteredOn(Problem::needsPerson)
-        .extracting(problem -> LastResort.omit(problem.action()))
-        .containsOnly(headline.action().orElseThrow());
+        .extracting(problem -> problem.advice().text())
+        .containsOnly(headline.advice().orElseThrow().text());
     assertThat(warnings())
         .containsExactly("RecordsUnavailable", "KubernetesNodeDown", "MemberUnreachable");
     headline();
@@ -142,8 +144,12 @@ class IncidentTest {
 
   @Test
   void wayOutThatKeepsTheVolumeComesFirst() {
-    Problem outage = new Problem(Reason.CLUSTER_INCOMPLETE, LastResort.offer("delete", "records"));
-    Problem machine = new Problem(Reason.KUBERNETES_NODE_DOWN, LastResort.offer("taint", "memory"));
+    Problem outage =
+        new Problem(
+            Reason.CLUSTER_INCOMPLETE, "", Obstacle.of("", new LastResort("delete", "records")));
+    Problem machine =
+        new Problem(
+            Reason.KUBERNETES_NODE_DOWN, "", Obstacle.of("", new LastResort("taint", "memory")));
     ClusterStatus status = ClusterStatus.builder().problems(List.of(outage, machine)).build();
 
     assertThat(Headline.lastResorts(status)).map(LastResort::step).startsWith("taint", "delete");
@@ -268,17 +274,16 @@ class IncidentTest {
 
   @ParameterizedTest
   @EnumSource(Reason.class)
-  void everyReasonStartsWithASafeActionAndEndsWithItsLastResorts(Reason reason) {
-    String safe = LastResort.omit(reason.advice());
-    assertThat(safe).isNotBlank().doesNotContainPattern(SafeAdvice.DESTRUCTIVE);
-    assertThat(reason.advice()).startsWith(safe);
-    assertThat(LastResort.in(reason.advice())).noneMatch(one -> one.cost().isBlank());
+  void everyReasonHasASafeActionAndNamesTheCostOfItsLastResorts(Reason reason) {
+    Advice advice = reason.documentation();
+    assertThat(advice.text()).isNotBlank().doesNotContainPattern(SafeAdvice.DESTRUCTIVE);
+    assertThat(advice.lastResorts()).noneMatch(one -> one.cost().isBlank());
   }
 
   @ParameterizedTest
   @EnumSource(FailureReason.class)
   void everyFailureHasSafeAdvice(FailureReason reason) {
-    assertThat(LastResort.omit(reason.advice() + reason.clusterAdvice()))
+    assertThat(reason.advice() + reason.clusterAdvice().text())
         .doesNotContainPattern(SafeAdvice.DESTRUCTIVE);
   }
 
@@ -290,7 +295,7 @@ class IncidentTest {
 
     assertThat(headline().brief(Optional.empty())).contains("demo-0-0, demo-0-2", "network");
     cluster.forgetReadings();
-    assertThat(headline().action().orElseThrow()).contains("MTU");
+    assertThat(headline().advice().orElseThrow().text()).contains("MTU");
 
     cluster.reporting("statistics/migrate_allowed", "true");
     assertThat(headline().text()).doesNotContain("network");

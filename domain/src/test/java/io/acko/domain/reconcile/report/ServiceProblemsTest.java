@@ -3,6 +3,7 @@ package io.acko.domain.reconcile.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
+import io.acko.domain.FullText;
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.info.InfoFields;
@@ -226,7 +227,7 @@ class ServiceProblemsTest {
     reportOnAll(values);
     Problem problem = cluster.status().problem(Category.CAPACITY).orElseThrow();
     assertThat(problem.message()).contains(figure);
-    assertThat(problem.action()).contains(advice);
+    assertThat(FullText.of(problem.advice())).contains(advice);
   }
 
   @Test
@@ -275,7 +276,7 @@ class ServiceProblemsTest {
     assertThat(problem(Reason.CLOCK_SKEW).message())
         .contains(message)
         .doesNotContain("demo-0-0", "demo-0-2");
-    assertThat(problem(Reason.CLOCK_SKEW).action()).endsWith(action);
+    assertThat(FullText.of(problem(Reason.CLOCK_SKEW).advice())).endsWith(action);
     assertThat(cluster.status().trueCondition(ConditionType.STOP_WRITES).orElseThrow().reason())
         .isEqualTo("ClockSkew");
     assertThat(cluster.status().trueCondition(ConditionType.READY)).isEmpty();
@@ -288,7 +289,7 @@ class ServiceProblemsTest {
   })
   void pauseOfMigrationsIsNeverAdvisedForTheSpec(int threads, String action) {
     report("service/migrate-max-num-incoming=4 service/migrate-threads=" + threads);
-    assertThat(problem(Reason.CONFIG_DRIFT).action()).contains(action);
+    assertThat(FullText.of(problem(Reason.CONFIG_DRIFT).advice())).contains(action);
   }
 
   @ParameterizedTest

@@ -184,6 +184,7 @@ class StatusCalculatorTest {
         false,
         /* removedPod= */ false,
         Optional.empty(),
+        Optional.empty(),
         CircuitBreaker.NEW,
         PersistedOperatorState.EMPTY,
         List.of(),

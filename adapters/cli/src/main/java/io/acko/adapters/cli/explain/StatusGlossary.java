@@ -2,6 +2,7 @@ package io.acko.adapters.cli.explain;
 
 import io.acko.adapters.ui.text.SpellingSuggestions;
 import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.status.Reason;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
  */
 final class StatusGlossary {
   private final Properties meanings = new Properties();
+  private final SortedMap<String, Advice> advice = new TreeMap<>();
   private final SortedMap<String, String> kinds = new TreeMap<>();
 
   StatusGlossary() {
@@ -37,12 +40,12 @@ final class StatusGlossary {
               .formatted(
                   reason.category().severity().text(), reason.category().condition().text()));
       meanings.putIfAbsent(reason.text() + ".meaning", reason.meaning());
-      meanings.putIfAbsent(reason.text() + ".fix", reason.advice());
+      advice.putIfAbsent(reason.text(), reason.documentation());
     }
     for (FailureReason reason : FailureReason.values()) {
       kinds.putIfAbsent(reason.text(), "a reason why a reconcile failed");
       meanings.putIfAbsent(reason.text() + ".meaning", reason.meaning());
-      meanings.putIfAbsent(reason.text() + ".fix", reason.advice());
+      advice.putIfAbsent(reason.text(), Advice.of(reason.advice()));
     }
   }
 
@@ -78,12 +81,18 @@ final class StatusGlossary {
 
   /** Returns the recommended action for a term. */
   String fix(String word) {
-    return LastResort.omit(meanings.getProperty(word + ".fix", ""));
+    return advice(word).text();
   }
 
   /** Returns the destructive ways out for a term. */
   List<LastResort> lastResorts(String word) {
-    return LastResort.in(meanings.getProperty(word + ".fix", ""));
+    return advice(word).lastResorts();
+  }
+
+  private Advice advice(String word) {
+    return Optional.ofNullable(meanings.getProperty(word + ".fix"))
+        .map(Advice::of)
+        .orElse(advice.getOrDefault(word, Advice.of("")));
   }
 
   /** Prints the description. Returns false if the term is unknown. */

@@ -9,6 +9,7 @@ import io.acko.application.plan.PodImpact;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.Usage;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.status.ChangeProgress;
 import io.acko.domain.status.Problem;
@@ -149,7 +150,12 @@ final class ForecastPrinter {
     if (!waits.isEmpty()) {
       writer.section("WOULD WAIT");
     }
-    waits.forEach(wait -> writer.item("  !  ", wait.message() + " [" + wait.reason().text() + "]"));
+    for (Problem wait : waits) {
+      writer.item("  !  ", wait.message() + " [" + wait.reason().text() + "]");
+      for (LastResort one : wait.advice().lastResorts()) {
+        writer.item("     ", "Last resort: " + one.text() + "; cost: " + one.cost());
+      }
+    }
   }
 
   void printVerdict(TextWriter writer) {

@@ -11,6 +11,7 @@ import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.Forecast;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
@@ -153,6 +154,18 @@ public final class PlanDocument {
     return JsonObject.build()
         .put("reason", wait.reason().text())
         .put("message", wait.message())
+        .put(
+            "lastResorts",
+            JsonArray.of(
+                wait.advice().lastResorts().stream().map(PlanDocument::lastResort).toList()))
+        .build();
+  }
+
+  private static JsonObject lastResort(LastResort one) {
+    return JsonObject.build()
+        .put("step", one.step())
+        .put("command", one.command().orElse(""))
+        .put("cost", one.cost())
         .build();
   }
 

@@ -7,6 +7,7 @@ import io.acko.application.port.kubernetes.ClusterReader.Event;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
@@ -122,7 +123,9 @@ public final class StatusPrinter {
       entry(out, "phase", hasStatus() ? phase + ": " + ProgressPrinter.reason(status) : phase);
     } else {
       entry(out, "problem", headline.message());
-      entry(out, "action", headline.action().orElseThrow());
+      Advice advice = headline.advice().orElseThrow();
+      entry(out, "action", advice.action());
+      entry(out, "command", advice.command().orElse(""));
       // Omit the phase Completed. Next to a problem, it would suggest that the problem has ended.
       boolean completed = status.phase().equals(Optional.of(ClusterPhase.COMPLETED));
       entry(
@@ -136,9 +139,7 @@ public final class StatusPrinter {
       entry(
           out,
           problem.needsPerson() ? "also" : "note",
-          problem.reason().text()
-              + ": "
-              + LastResort.omit(problem.message() + roomAdvice(problem, headline)));
+          problem.reason().text() + ": " + problem.message() + roomAdvice(problem, headline));
     }
     entry(out, "note", Headline.unreadyServers(status).orElse(""));
     String generation = metadata.text("generation").orElse("");
@@ -161,10 +162,9 @@ public final class StatusPrinter {
 
   /** Returns the action of a capacity problem, because its numbers are shown nowhere else. */
   private static String roomAdvice(Problem problem, Headline headline) {
-    return problem.lacksRoom()
-            && !headline.action().equals(Optional.of(LastResort.omit(problem.action())))
-        ? "; " + problem.action()
-        : "";
+    // One edit ends all problems that lack room, so the headline's action may already be that edit.
+    boolean isShown = headline.shown().stream().limit(1).anyMatch(Problem::lacksRoom);
+    return problem.lacksRoom() && !isShown ? "; " + problem.advice().text() : "";
   }
 
   private void breaker(TextWriter out) {
@@ -201,6 +201,7 @@ public final class StatusPrinter {
     for (LastResort one : all) {
       out.blank();
       entry(out, "way out", one.step());
+      entry(out, "command", one.command().orElse(""));
       entry(out, "cost", one.cost());
     }
   }
@@ -366,7 +367,7 @@ public final class StatusPrinter {
    */
   private String shortened(String message) {
     return status.breaker().state() instanceof BreakerOpenState open && !open.message().isEmpty()
-        ? message.replace(LastResort.omit(open.message()), "(see the problem above)")
+        ? message.replace(open.message(), "(see the problem above)")
         : message;
   }
 

@@ -62,7 +62,7 @@ public final class LoggingListener implements ReconcileListener {
     }
     for (Problem problem : after.problemsNotIn(before)) {
       withProblem(LOG.atLevel(problem.needsPerson() ? Level.WARN : Level.INFO), key, problem)
-          .addKeyValue("action", problem.action())
+          .addKeyValue("action", problem.advice().text())
           .log(problem.message());
     }
   }

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  */
 public final class ConsentOracle implements Oracle, MeshListener {
   private static final Pattern REQUEST =
-      Pattern.compile("to accept the data loss.*?allow-data-loss=([\\w,:.$-]+)@");
+      Pattern.compile("accept the data loss.*?allow-data-loss=([\\w,:.$-]+)@");
 
   /**
    * How long a needless request may stay in the status. This is longer than the status may lag
@@ -155,14 +155,14 @@ public final class ConsentOracle implements Oracle, MeshListener {
     List<String> accepted =
         List.of(cluster.annotation(DataLossOverride.ANNOTATION).orElse("").split("[,@]", -1));
     for (Problem problem : cluster.clusterStatus().problems()) {
-      Matcher request = REQUEST.matcher(problem.message());
+      Matcher request = REQUEST.matcher(ProblemText.withoutAction(problem));
       if (request.find()) {
         List<String> names = List.of(request.group(1).split(",", -1));
         names.stream()
             .filter(name -> !accepted.contains(name) || accepted.containsAll(names))
             .map(entry -> entry.split(":", -1)[0])
             .filter(name -> !refusesDrainsForOneReplica(cluster, problem, name))
-            .forEach(name -> requests.put(name, problem.message()));
+            .forEach(name -> requests.put(name, ProblemText.withoutAction(problem)));
       }
     }
     return requests;

@@ -44,7 +44,7 @@ public final class RepeatedAdviceOracle implements Oracle {
     }
     JsonObject spec = change.after().written().map("spec");
     for (Problem problem : status.problems()) {
-      String text = problem.message() + "; " + problem.action();
+      String text = ProblemText.of(problem);
       if (!problem.is(Category.SPEC_WARNING)
           && !problem.is(Category.BREAKER_OPEN)
           && repeats(text, spec, status.appliedSpec().orElse(spec))) {

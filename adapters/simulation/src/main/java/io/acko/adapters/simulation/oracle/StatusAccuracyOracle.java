@@ -158,7 +158,7 @@ public final class StatusAccuracyOracle implements Oracle {
           && before.pod().equals(pod.uid())
           && node instanceof Reading.Unknown
           && RackTopology.of(view).pods().contains(pod.name())
-          && (!shown.contains(pod.name()) || Headline.of(status).action().isEmpty())) {
+          && (!shown.contains(pod.name()) || Headline.of(status).advice().isEmpty())) {
         violations.reportNonBlocking(
             this, "not Degraded although " + pod.name() + " does not respond");
       }

@@ -5,7 +5,6 @@ import io.acko.adapters.simulation.scenario.timeline.ClusterSample;
 import io.acko.adapters.simulation.scenario.timeline.ObservedProblem;
 import io.acko.adapters.simulation.scenario.timeline.RunRecording;
 import io.acko.adapters.simulation.scenario.timeline.StatusSample;
-import io.acko.domain.failure.LastResort;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
@@ -135,10 +134,10 @@ public record ScenarioVerdict(Outcome outcome, String figures, List<String> note
         outcome, figures, notes.stream().map(ScenarioVerdict::withoutConsentAdvice).toList());
   }
 
-  /** Omits the last resorts, because the simulation has not tested that advice. */
+  /** Omits the command of a consent, because the simulation has not tested that advice. */
   private static String withoutConsentAdvice(String text) {
     return COMMAND_WITH_ID
-        .matcher(LastResort.omit(text))
+        .matcher(text)
         .replaceAll("run the command that the real cluster's status shows");
   }
 

@@ -2,7 +2,6 @@ package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.oracle.Sizing;
 import io.acko.adapters.simulation.oracle.Sizing.Setting;
-import io.acko.domain.failure.LastResort;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -28,7 +27,7 @@ record CapacityAdvice(String text) {
    */
   static List<CapacityAdvice> in(String message) {
     return SEPARATOR
-        .splitAsStream(LastResort.omit(message))
+        .splitAsStream(message)
         .filter(text -> EDIT.matcher(text).find() || COMMAND.matcher(text).find())
         .filter(text -> !text.contains("onPlannedRestart"))
         .map(CapacityAdvice::new)

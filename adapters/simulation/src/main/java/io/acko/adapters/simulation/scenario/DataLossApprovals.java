@@ -8,6 +8,7 @@ import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.oracle.ProblemText;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterKey;
@@ -79,7 +80,8 @@ public final class DataLossApprovals implements StoreChange.Listener {
                 cluster.clusterStatus().problems().stream()
                     // The user consents to changes of the spec, not to drains.
                     .filter(problem -> problem.reason() != Reason.EVICTION_WOULD_LOSE_DATA)
-                    .flatMap(problem -> COMMAND.matcher(problem.message()).results())
+                    .flatMap(
+                        problem -> COMMAND.matcher(ProblemText.withoutAction(problem)).results())
                     .map(match -> match.group(1))
                     .limit(1)
                     .filter(

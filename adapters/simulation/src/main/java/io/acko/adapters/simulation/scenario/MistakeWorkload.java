@@ -7,6 +7,7 @@ import io.acko.adapters.simulation.engine.decision.FaultScheduler;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.oracle.ProblemText;
 import io.acko.adapters.simulation.oracle.RevertOracle;
 import io.acko.adapters.simulation.scenario.driver.FieldEdit;
 import io.acko.adapters.simulation.scenario.driver.FieldVariation;
@@ -317,7 +318,7 @@ final class MistakeWorkload {
     boolean asksForConsent =
         status.problems().stream()
             .filter(one -> one.reason() != Reason.EVICTION_WOULD_LOSE_DATA)
-            .anyMatch(one -> one.message().contains(DataLossOverride.ANNOTATION));
+            .anyMatch(one -> ProblemText.withoutAction(one).contains(DataLossOverride.ANNOTATION));
     boolean isInvalid =
         status.breaker().state() instanceof BreakerOpenState open
             && open.reason() == FailureReason.INVALID_SPEC;

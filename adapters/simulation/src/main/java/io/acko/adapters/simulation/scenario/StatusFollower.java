@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.NodeCapacity;
+import io.acko.adapters.simulation.oracle.ProblemText;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterSpec;
@@ -56,8 +57,7 @@ final class StatusFollower {
               String text =
                   Stream.concat(
                           cluster.clusterStatus().conditionList().stream().map(Condition::message),
-                          cluster.clusterStatus().problems().stream()
-                              .map(problem -> problem.message() + "; " + problem.action()))
+                          cluster.clusterStatus().problems().stream().map(ProblemText::of))
                       .collect(Collectors.joining("\n"));
               if (text.equals(previous)) {
                 follow(text);
@@ -70,7 +70,7 @@ final class StatusFollower {
   /** Deletes each PVC that the status calls stale, until the run ends. */
   void deleteStalePvcs() {
     blocked().stream()
-        .flatMap(blocked -> find(STALE_PVC, blocked.message()).stream())
+        .flatMap(blocked -> find(STALE_PVC, ProblemText.withoutAction(blocked)).stream())
         .filter(pvc -> env.user().pods().stream().noneMatch(pod -> pod.pvcNames().contains(pvc)))
         .forEach(pvc -> env.user().delete(Kinds.PVC, pvc));
     env.engine().after(PVC_INTERVAL, this::deleteStalePvcs);
@@ -156,7 +156,7 @@ final class StatusFollower {
     } else if (reason.equals("UnreadyPodMayHoldData")
         && reason.equals(previous)
         && env.user().spec().size() == 1) {
-      follow(blocked().orElseThrow().message());
+      follow(ProblemText.withoutAction(blocked().orElseThrow()));
     }
     previous = reason;
     env.engine().after(READ_INTERVAL, () -> decideScaleDowns(lostRecords));

@@ -154,7 +154,8 @@ final class ClusterView {
       highlights.add(
           highlight("problem", headline.message(), headline.shown().getFirst().condition()));
       highlights.add(data);
-      highlights.add(new Highlight("action", Redaction.of(headline.action().orElseThrow()), ""));
+      highlights.add(
+          new Highlight("action", Redaction.of(headline.advice().orElseThrow().text()), ""));
     } else if (headline.state() != Headline.State.HEALTHY && status.phase().isPresent()) {
       highlights.add(highlight("phase", headline.message(), ConditionType.RECONCILING));
     }
@@ -172,13 +173,11 @@ final class ClusterView {
     for (Problem problem : headline.others(status)) {
       highlights.add(
           highlight(
-              problem.needsPerson() ? "also" : "note",
-              LastResort.omit(problem.message()),
-              problem.condition()));
+              problem.needsPerson() ? "also" : "note", problem.message(), problem.condition()));
     }
     for (LastResort one : Headline.lastResorts(status)) {
       highlights.add(
-          new Highlight("last resort", Redaction.of(one.step() + "; cost: " + one.cost()), ""));
+          new Highlight("last resort", Redaction.of(one.text() + "; cost: " + one.cost()), ""));
     }
     return highlights;
   }
