@@ -13,6 +13,7 @@
   <properties>
     <test.forks>${control-plane.forks}</test.forks>
     <!-- An image with Java 25, or tar:// and a file that docker save wrote. -->
+    <!-- The tag without the suffix contains the program pebble, in which scanners report vulnerabilities. -->
     <image.base>eclipse-temurin:25-jre-noble</image.base>
     <!-- The full tier builds the images of the profile "release" without a base image, so that it downloads none. -->
     <release.base>scratch</release.base>

@@ -22,7 +22,7 @@ DOCS = ROOT / "bootstrap/docs"
 SAMPLES = ROOT / "bootstrap/samples"
 CONTENTS = DOCS / "contents.md"
 # Explains the tags of regression tests. It is of no use to a user, so the site leaves it out.
-KNOWN_FAULTS = DOCS / "development/known-faults.md"
+FAULTS_OF_OTHERS = DOCS / "development/faults-of-other-operators.md"
 
 PLACEHOLDER = "OWNER/REPO"
 REPOSITORY = os.environ.get("GITHUB_REPOSITORY") or PLACEHOLDER
@@ -34,7 +34,7 @@ CODE_OR_LINK = re.compile(r"```.*?```|`[^`\n]*`|\]\((?P<path>[^)#:\s]+)(?P<ancho
 
 # The place in the site of each file or directory of the repository that the site includes.
 PLACES = {
-    **{file: file.relative_to(DOCS) for file in DOCS.rglob("*") if file.is_file() and file != KNOWN_FAULTS},
+    **{file: file.relative_to(DOCS) for file in DOCS.rglob("*") if file.is_file() and file != FAULTS_OF_OTHERS},
     **{file: Path("project", file.name.lower()) for file in ROOT.glob(".github/*.md") if file.stem.isalpha()},
     **{file: Path("samples", file.stem + ".md") for file in SAMPLES.glob("*.yaml")},
     ROOT / "README.md": Path("overview.md"),

@@ -104,7 +104,7 @@ class RepositoryHygieneTest {
             "<url>https://repo" + ".example.org/maven2</url>",
             "image: registry" + ".example.com/thing:1",
             "GOPROXY=https://proxy" + ".example.org",
-            "cd /" + "work/main",
+            "cd /" + "work/project",
             "Path.of(\"/" + "home/someone\")",
             "ls /" + "root",
             "// TO" + "DO later",

@@ -38,7 +38,7 @@ import org.junit.platform.commons.annotation.Testable;
 class TestTiersTest {
   private static final Set<String> TIER_TAGS = Set.of("full", "nightly");
 
-  /** The IDs in known-faults.md. */
+  /** The IDs in faults-of-other-operators.md. */
   private static final Pattern FAULT_TAGS = Pattern.compile("[BF]\\d{3}");
 
   private static final List<GatePart> PARTS = GatePart.all();

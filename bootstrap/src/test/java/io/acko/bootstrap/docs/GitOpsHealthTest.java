@@ -56,14 +56,6 @@ class GitOpsHealthTest {
 
   private record Health(String flux, String argoCd) {}
 
-  @Test
-  void referenceShowsTheShippedChecks() {
-    String file = DocPages.read(CHECKS);
-
-    assertThat(DocPages.read(Path.of("docs/reference/gitops.md")))
-        .contains("```yaml" + file.substring(file.indexOf("\ndata:\n")) + "```");
-  }
-
   @ParameterizedTest
   @EnumSource
   void onlyATemplateIsHealthyBeforeTheOperatorSeesIt(CustomResourceDefinitions definition)

@@ -350,7 +350,7 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
 
   /**
    * Returns the DNS name of a pod. It omits the cluster domain, so it resolves with any domain
-   * (B102 in known-faults.md).
+   * (B102 in faults-of-other-operators.md).
    */
   public String podAddress(String pod) {
     return pod + "." + cluster.name() + "." + cluster.namespace() + ".svc";

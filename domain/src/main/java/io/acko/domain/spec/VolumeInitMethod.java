@@ -7,11 +7,12 @@ public enum VolumeInitMethod implements ApiEnum {
   NONE("none", /* forDirectories= */ true, /* forDevices= */ true),
   /**
    * Deletes all files, including the hidden ones that the Go operator leaves (F064 in
-   * known-faults.md).
+   * faults-of-other-operators.md).
    */
   DELETE_FILES("deleteFiles", /* forDirectories= */ true, /* forDevices= */ false),
   /**
-   * Zeroes the whole device; the Go operator zeroes only the first 1 MiB (F064 in known-faults.md).
+   * Zeroes the whole device; the Go operator zeroes only the first 1 MiB (F064 in
+   * faults-of-other-operators.md).
    */
   DD("dd", /* forDirectories= */ false, /* forDevices= */ true),
   BLKDISCARD("blkdiscard", /* forDirectories= */ false, /* forDevices= */ true),

@@ -223,7 +223,12 @@ class DisruptionGuardTest {
     TestCluster cluster = TestCluster.stable(spec);
     assertThat(against(cluster, LAST_RESTARTS)).containsExactly(SafetyCheck.IN_MAINTENANCE_WINDOW);
     assertThat(examine(cluster, LAST_RESTARTS).toString())
-        .contains("the next maintenance window opens at 2026-06-06T22:00:00Z");
+        .contains("the next maintenance window opens at 2026-06-06T22:00:00Z")
+        .doesNotContain("drained");
+    TestCluster outdated = TestCluster.stable(spec);
+    outdated.withSpec(TestCluster.changed(spec));
+    assertThat(examine(outdated, LAST_RESTARTS).toString())
+        .contains("a pod that is drained meanwhile returns with the new revision");
     cluster.later(Duration.ofHours(-11));
     assertThat(examine(cluster, LAST_RESTARTS)).isInstanceOf(SafetyResult.Safe.class);
 

@@ -89,7 +89,7 @@ final class TemplateRules {
   /**
    * Reports that the binding mode of the storage class is not checked. This operator has no RBAC
    * permission to read StorageClasses. The Go operator tries to read them, and hangs (F093 in
-   * known-faults.md).
+   * faults-of-other-operators.md).
    */
   private static Stream<RuleMatch> uncheckedClass(SpecField storage) {
     return storage

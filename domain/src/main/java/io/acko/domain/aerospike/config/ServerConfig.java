@@ -97,7 +97,7 @@ public record ServerConfig(Optional<JsonObject> document) {
    *
    * <p>To connect to a running server, the operator instead uses the number that the pod declares.
    * The two can differ: the Go operator's pods always declare the default ports (F120 in
-   * known-faults.md).
+   * faults-of-other-operators.md).
    */
   public int number(ServerPort port) {
     return networkNumber(port.text(), "port", Short.SIZE).orElse(port.number());

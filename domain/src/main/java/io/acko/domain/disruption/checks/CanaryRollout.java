@@ -45,10 +45,8 @@ public final class CanaryRollout {
 
   static List<String> checkApproved(SafetyContext context) {
     ClusterResource resource = context.observed().resource();
-    boolean isRollout =
-        context.targets().stream().anyMatch(pod -> !context.revisions().isCurrent(pod));
     String target = target(context.topology());
-    return isRollout && !isApproved(context) && resource.lifecycle().hasCanary()
+    return isRollout(context) && !isApproved(context) && resource.lifecycle().hasCanary()
         ? first(context).map(pod -> approvalMessage(pod, resource.key(), target)).stream().toList()
         : List.of();
   }
@@ -74,6 +72,11 @@ public final class CanaryRollout {
     return !isApplied && !(set.hasTemplateOf(resource) && isApproved(context));
   }
 
+  /** Returns whether the disruption stops a pod that does not run the desired revision yet. */
+  static boolean isRollout(SafetyContext context) {
+    return context.targets().stream().anyMatch(pod -> !context.revisions().isCurrent(pod));
+  }
+
   private static boolean isApproved(SafetyContext context) {
     return target(context.topology())
         .equals(context.observed().resource().annotations().get(APPROVAL_ANNOTATION));
@@ -81,7 +84,8 @@ public final class CanaryRollout {
 
   private static String approvalMessage(String pod, ClusterKey cluster, String target) {
     return pod
-        + " runs the new revision, and spec.lifecycle.canary pauses the rollout. To "
+        + " runs the new revision, and spec.lifecycle.canary pauses the rollout. A pod "
+        + "that is drained meanwhile also returns with the new revision. To "
         + "continue, run: kubectl annotate --overwrite -n "
         + cluster.namespace()
         + " asc "

@@ -48,13 +48,18 @@ final class Scheduling {
   }
 
   static List<String> maintenance(SafetyContext context) {
-    return context.spec().isMaintenanceTime(context.now())
-        ? List.of()
-        : List.of(
-            context
-                .spec()
-                .nextMaintenance(context.now())
-                .map(next -> "the next maintenance window opens at " + next)
-                .orElse("spec.maintenanceWindows has no valid window"));
+    if (context.spec().isMaintenanceTime(context.now())) {
+      return List.of();
+    }
+    String wait =
+        context
+            .spec()
+            .nextMaintenance(context.now())
+            .map(next -> "the next maintenance window opens at " + next)
+            .orElse("spec.maintenanceWindows has no valid window");
+    return List.of(
+        CanaryRollout.isRollout(context)
+            ? wait + ", but a pod that is drained meanwhile returns with the new revision"
+            : wait);
   }
 }

@@ -87,7 +87,7 @@ public final class DeletionPolicy implements ReconcilePolicy {
    * Returns the next step towards deleting the PVCs; empty if the finalizer may be removed. The
    * StatefulSets are deleted first, or they would recreate the PVCs. Kubernetes keeps a PVC until
    * its pod has stopped, and the finalizer stays until the last PVC is gone (F068 in
-   * known-faults.md).
+   * faults-of-other-operators.md).
    */
   private static Optional<PolicyResult> cleanup(ReconcileContext context) {
     List<Pvc> toDelete =

@@ -17,7 +17,7 @@ import java.util.SortedMap;
  *
  * <p>The safety checks have already approved the loss of this replica. Even so, the PVCs are
  * deleted only while the pod is terminating and all other pods are ready. A pod that stops for any
- * other reason, such as a drain or a crash, keeps its PVCs (B020 in known-faults.md).
+ * other reason, such as a drain or a crash, keeps its PVCs (B020 in faults-of-other-operators.md).
  */
 final class PendingPvcDeletions {
   private PendingPvcDeletions() {}

@@ -34,9 +34,9 @@ import java.util.stream.Stream;
  * pod reuse a stale PVC, the PVC is marked for wiping.
  *
  * <p>PVCs are identified by the cluster UID label, because names are ambiguous between clusters and
- * a recreated cluster has the same name (F047, F048 in known-faults.md). Every reconcile determines
+ * a recreated cluster has the same name (F047, F048 in faults-of-other-operators.md). Every reconcile determines
  * again which PVCs to delete, so no deletion is forgotten after an operator crash (F046 in
- * known-faults.md). A PVC may hold the last replica, so it is deleted only after the scale-down is
+ * faults-of-other-operators.md). A PVC may hold the last replica, so it is deleted only after the scale-down is
  * verified and the cluster is stable.
  */
 public final class PvcPolicy implements ReconcilePolicy {

@@ -16,8 +16,9 @@ import java.util.Optional;
  *
  * <p>External node addresses and node ports are in objects that a database pod should not have RBAC
  * permission to read. While an address is unknown, the pod keeps waiting, because a wrong address
- * would send clients to the wrong server (B100 in known-faults.md). The address of a running server
- * is never changed. If that address becomes outdated, the condition {@code Degraded} reports it.
+ * would send clients to the wrong server (B100 in faults-of-other-operators.md). The address of a
+ * running server is never changed. If that address becomes outdated, the condition {@code Degraded}
+ * reports it.
  */
 public final class AccessAddressPolicy implements ReconcilePolicy {
 

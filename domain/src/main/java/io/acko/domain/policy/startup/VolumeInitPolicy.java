@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /**
  * Erases a volume once before its first use, and then lets the server start. A new volume is erased
  * with {@code initMethod}, and a reused one with {@code wipeMethod}. The Go operator, in contrast,
- * erases volumes at every pod start (F060 in known-faults.md).
+ * erases volumes at every pod start (F060 in faults-of-other-operators.md).
  *
  * <p>The pod's init container waits for a command from the operator. Before sending one, the
  * operator writes the pod's UID to each of its PVCs, with a UID and version precondition. The

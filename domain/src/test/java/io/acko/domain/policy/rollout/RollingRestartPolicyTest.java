@@ -234,6 +234,7 @@ class RollingRestartPolicyTest {
     assertThat(held.reason()).isEqualTo("AwaitingCanaryApproval");
     assertThat(held.message())
         .contains("demo-0-2 runs the new revision")
+        .contains("drained meanwhile also returns with the new revision")
         .contains("acko.io/approve-canary=");
 
     cluster.annotate("acko.io/approve-canary", "0123456789abcdef");

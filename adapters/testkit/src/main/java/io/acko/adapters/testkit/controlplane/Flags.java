@@ -49,7 +49,7 @@ final class Flags {
         "--service-account-signing-key-file=" + files.accountPrivateKey(),
         "--disable-admission-plugins=ServiceAccount",
         // Stricter than the default: setting an owner reference needs permission on the owner (B173
-        // in known-faults.md).
+        // in faults-of-other-operators.md).
         "--enable-admission-plugins=OwnerReferencesPermissionEnforcement",
         "--endpoint-reconciler-type=none",
         // Otherwise open watches delay the shutdown by a minute.

@@ -5,7 +5,6 @@ import java.util.stream.Stream;
 
 /**
  * The valid edits whose effect a revert cannot undo. Every other mistake must be fully reversible.
- * {@code testing.md} has the same list.
  */
 public enum IrreversibleEdit {
   /**
