@@ -101,7 +101,19 @@ class PvcEndToEndTest {
   }
 
   @Test
-  void retainedPvcsAreReusedByNextCluster(ControlPlane controlPlane) {
+void usesRoomOfLargerVolumeWithoutExpansion(ControlPlane controlPlane) {
+try (OperatorFixture rig = new OperatorFixture(controlPlane); Volumes volumes = new Volumes(rig, false, "10Gi")) {
+rig.applyText(yaml(volumes, 3, "1Gi", false));
+rig.awaitPhase(NAME, "Completed");
+await("bound PVCs").atMost(OperatorFixture.TIMEOUT).until(() -> areBound(rig));
+
+rig.applyText(yaml(volumes, 3, "2Gi", false));
+
+rig.awaitStatus(NAME, "completion", r -> r.isConverged(NAME));
+assertThat(requested(rig)).containsOnly("1Gi");
+} }
+
+@Test void retainedPvcsAreReusedByNextCluster(ControlPlane controlPlane) {
     try (OperatorFixture rig = new OperatorFixture(controlPlane);
         Volumes volumes = new Volumes(rig, true)) {
       rig.applyText(yaml(volumes, 3, "1Gi", false));
@@ -155,7 +167,10 @@ class PvcEndToEndTest {
                 claim -> claim.getMetadata().getName(), claim -> claim.getMetadata().getUid()));
   }
 
-  private static List<String> requested(OperatorFixture rig) {
+  private static boolean areBound(OperatorFixture rig) {
+return claims(rig).stream().allMatch(claim -> "Bound".equals(claim.getStatus().getPhase())); }
+
+private static List<String> requested(OperatorFixture rig) {
     return claims(rig).stream()
         .map(claim -> claim.getSpec().getResources().getRequests().get("storage").toString())
         .toList();
@@ -204,7 +219,10 @@ class PvcEndToEndTest {
     private final List<PersistentVolume> volumes = new ArrayList<>();
     private final StorageClass storageClass;
 
-    Volumes(OperatorFixture rig, boolean grows) {
+    /** Creates volumes that are exactly as large as the first PVCs request. */
+Volumes(OperatorFixture rig, boolean grows) { this(rig, grows, "1Gi"); }
+
+Volumes(OperatorFixture rig, boolean grows, String capacity) {
       this.rig = rig;
       name = rig.namespace.name();
       storageClass =
@@ -217,18 +235,18 @@ class PvcEndToEndTest {
               .build();
       rig.client.resource(storageClass).create();
       for (int i = 0; i <= PODS; i++) {
-        volumes.add(rig.client.resource(volume(i)).create());
+        volumes.add(rig.client.resource(volume(i, capacity)).create());
       }
     }
 
-    private PersistentVolume volume(int number) {
+    private PersistentVolume volume(int number, String capacity) {
       return new PersistentVolumeBuilder()
           .withNewMetadata()
           .withName(name + "-" + number)
           .endMetadata()
           .withNewSpec()
           .withStorageClassName(name)
-          .withCapacity(Map.of("storage", new Quantity("10Gi")))
+          .withCapacity(Map.of("storage", new Quantity(capacity)))
           .withAccessModes("ReadWriteOnce")
           .withNewHostPath()
           .withPath("/nowhere")
