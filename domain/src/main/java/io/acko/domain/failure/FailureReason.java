@@ -180,7 +180,7 @@ public enum FailureReason implements ApiEnum {
       "a volume of a pod cannot be mounted",
       "check the pod's PVCs, Secrets and ConfigMaps, and find the volume in the pod's events",
       AdviceCommand.DESCRIBE_POD,
-      /* clusterAdvice= */ Advice.of("correct the spec").or(LastResort.SKIP_PREFLIGHT)),
+      /* clusterAdvice= */ Advice.of("create the Secret or ConfigMap if one is missing, and otherwise correct the spec").or(LastResort.SKIP_PREFLIGHT)),
   CONTAINER_CRASHED(
       "ContainerCrashed",
       FailureKind.TRANSIENT,
@@ -196,7 +196,7 @@ public enum FailureReason implements ApiEnum {
       "a pod cannot be scheduled, or a container cannot be created",
       "read the details in the pod's events",
       AdviceCommand.DESCRIBE_POD,
-      /* clusterAdvice= */ Advice.of("correct the spec").or(LastResort.SKIP_PREFLIGHT)),
+      /* clusterAdvice= */ Advice.of("create the Secret or ConfigMap if one is missing, and otherwise correct the spec").or(LastResort.SKIP_PREFLIGHT)),
   POD_NOT_CREATED(
       "PodNotCreated",
       FailureKind.TRANSIENT,

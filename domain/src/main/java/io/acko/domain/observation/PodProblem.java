@@ -61,6 +61,8 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
           ObjectNames.SCRAPE_CONTAINER);
 
   private static final Pattern MOUNT = Pattern.compile("(?i)mount|subPath");
+  private static final Pattern MISSING_OBJECT =
+      Pattern.compile("^CreateContainerConfigError: .*(not found|couldn't find key)");
   private static final Pattern LOG_PREFIX =
       Pattern.compile("^.*?(?=(CRITICAL|WARNING|INFO|DEBUG|DETAIL) \\([\\w-]+\\): )");
 
@@ -177,6 +179,25 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
         rejected ? FailureReason.REJECTED_BY_AEROSPIKE : FailureReason.CONTAINER_CRASHED,
         container,
         text);
+  }
+
+  /**
+   * Returns whether a container has ended only to report {@link #DATA_MISSING}, as it does after
+   * the rename of a data file. The kubelet starts it again, so the pod has no problem, and its
+   * server is still {@link ServerContainerState#ABSENT}.
+   *
+   * <p>This holds only for the container's first run. The start script repeats its report after
+   * each crash, and a crash loop must not look healthy in between.
+   *
+   * @param restarts how often the container had been restarted before the run that has ended
+   */
+  public static boolean isPlannedEnd(int exitCode, String message, int restarts) {
+    return restarts == 0 && exitCode == 0 && message.startsWith(DATA_MISSING);
+  }
+
+  /** Returns whether the kubelet waits for a Secret, a ConfigMap or a key, which the text names. */
+  public boolean namesMissingObject() {
+    return MISSING_OBJECT.matcher(text).find();
   }
 
   /** Returns whether the server's stored data could be the cause of a problem with this reason. */

@@ -7,7 +7,8 @@ package io.acko.domain.observation;
  */
 public enum ServerContainerState {
   /**
-   * Never started in this pod: it waits for scheduling, a volume, an image or an init container.
+   * Never started in this pod: it waits for scheduling, a volume, an image, an init container, or
+   * the restart after a {@link PodProblem#isPlannedEnd planned end}.
    */
   ABSENT,
   /** Terminated, and may be restarted. */

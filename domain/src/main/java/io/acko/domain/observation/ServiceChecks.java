@@ -80,11 +80,14 @@ final class ServiceChecks {
   private final RunningConfig config;
   private final String section;
 
-  /**
-   * Whether the membership of the cluster may be changing. Requests also fail while a node joins or
-   * leaves, and such failures do not mean that a limit was reached.
-   */
+  /** Whether the membership of the cluster may have changed since the last reading. */
   private final boolean changesMembers;
+
+  /**
+   * Whether the rise of a counter may include requests that failed because a node joined or left.
+   * Such failures do not mean that a limit was reached, or that the network is faulty.
+   */
+  private final boolean countsClusterChange;
 
   private final List<ServiceFault> faults = new ArrayList<>();
 
@@ -93,7 +96,7 @@ final class ServiceChecks {
       ServiceState previous,
       String pod,
       String namespace,
-      boolean steady,
+      boolean stayedSteady,
       Instant now) {
     this.observed = observed;
     this.previous = previous;
@@ -107,9 +110,8 @@ final class ServiceChecks {
         namespace.equals(ObservedService.NODE)
             ? RunningConfig.SERVICE
             : RunningConfig.namespace(namespace);
-    boolean sameKey =
-        last.map(one -> one.membership().key()).equals(Optional.of(node.membership().key()));
-    this.changesMembers = !steady || !previous.isSteady() || !sameKey;
+    this.changesMembers = !stayedSteady;
+    this.countsClusterChange = changesMembers || !previous.hasSettled();
   }
 
   List<ServiceFault> run() {
@@ -157,7 +159,7 @@ final class ServiceChecks {
     if (value(BATCH_ERRORS) == 0) {
       return;
     }
-    boolean fail = !changesMembers && rise(BATCH_ERRORS) > 0;
+    boolean fail = !countsClusterChange && rise(BATCH_ERRORS) > 0;
     boolean full =
         config.text(section, "batch-max-buffers-per-queue").isPresent()
             && value(BATCH_BUFFERS) >= config.limit(section, "batch-max-buffers-per-queue");
@@ -332,7 +334,7 @@ final class ServiceChecks {
     boolean neverStored = state.objects().is(0L) && value(WRITES) == 0;
     hold(
         neverStored ? Reason.TTL_WRITES_REFUSED : Reason.TTL_WRITES_DISABLED,
-        writesFail() && !changesMembers && !hasOtherCause,
+        writesFail() && !countsClusterChange && !hasOtherCause,
         failed(WRITE_ERRORS, "writes", "nsup-period"));
   }
 
@@ -372,7 +374,7 @@ final class ServiceChecks {
             && 100 * timeouts >= MIN_TIMEOUT_PERCENT * (timeouts + rise(WRITES));
     hold(
         Reason.WRITES_TIME_OUT,
-        many && !changesMembers,
+        many && !countsClusterChange,
         value(WRITE_TIMEOUTS) + " writes have timed out since the server started");
   }
 
@@ -381,7 +383,7 @@ final class ServiceChecks {
       boolean many = rise(KEY_BUSY) >= Math.max(MIN_BUSY_KEYS, rise(WRITES) / 100);
       hold(
           Reason.HOT_KEY,
-          many && !changesMembers,
+          many && !countsClusterChange,
           failed(KEY_BUSY, "requests", "transaction-pending-limit"));
     }
     if (value(RECORD_TOO_BIG) > 0) {

@@ -4,6 +4,7 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Reason;
+import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,14 +25,15 @@ import java.util.TreeMap;
  * reading. A restarted operator starts with the faults that the status lists.
  *
  * @param readings the last response of each pod
- * @param isSteady whether all pods were ready and formed a stable cluster
+ * @param steadySince since when all pods have been ready and have formed the same stable cluster;
+ *     empty if they do not
  * @param formingSince since when each pod has been trying to form a cluster with the others
  * @param at when the nodes had answered
  */
 public record ServiceState(
     List<ServiceFault> faults,
     SortedMap<String, AerospikeNodeInfo> readings,
-    boolean isSteady,
+    Optional<Instant> steadySince,
     RecentInserts inserts,
     SortedMap<String, Instant> formingSince,
     Instant at) {
@@ -40,7 +42,7 @@ public record ServiceState(
       new ServiceState(
           List.of(),
           Collections.emptySortedMap(),
-          /* isSteady= */ false,
+          /* steadySince= */ Optional.empty(),
           RecentInserts.NONE,
           Collections.emptySortedMap(),
           Instant.EPOCH);
@@ -50,6 +52,12 @@ public record ServiceState(
    * CoreDNS caches a missing or outdated address of a pod for up to 30 seconds by default.
    */
   public static final Duration TIME_TO_JOIN = Duration.ofSeconds(30);
+
+  /**
+   * How long requests can still fail because of a node that has joined or left, after the cluster
+   * has become stable. A write that waits for a stopped replica is counted only when it times out.
+   */
+  private static final Duration TIME_TO_SETTLE = Duration.ofSeconds(30);
 
   public ServiceState {
     faults = List.copyOf(faults);
@@ -62,7 +70,8 @@ public record ServiceState(
    * state.
    */
   ServiceState after(ObservedCluster observed, Instant now) {
-    boolean steady = observed.pods().stream().allMatch(pod -> isStable(observed, pod));
+    Optional<Instant> steady = steadySinceAfter(observed, now);
+    boolean stayedSteady = steady.isPresent() && steady.equals(steadySince);
     List<ServiceFault> found = new ArrayList<>();
     SortedMap<String, AerospikeNodeInfo> read = new TreeMap<>();
     for (ObservedPod pod : observed.pods()) {
@@ -70,7 +79,7 @@ public record ServiceState(
       if (observed.node(name) instanceof Reading.Known(var node)) {
         read.put(name, node);
         for (String namespace : node.service().statistics().keySet()) {
-          found.addAll(new ServiceChecks(observed, this, name, namespace, steady, now).run());
+          found.addAll(new ServiceChecks(observed, this, name, namespace, stayedSteady, now).run());
         }
       } else {
         Optional.ofNullable(readings.get(name)).ifPresent(last -> read.put(name, last));
@@ -83,8 +92,44 @@ public record ServiceState(
       }
     }
     // The record counts are inexact while nodes come and go.
-    RecentInserts added = steady ? inserts.after(read.values(), now) : inserts;
+    RecentInserts added = steady.isPresent() ? inserts.after(read.values(), now) : inserts;
     return new ServiceState(found, read, steady, added, forming(observed, now), now);
+  }
+
+  private Optional<Instant> steadySinceAfter(ObservedCluster observed, Instant now) {
+    if (!observed.pods().stream().allMatch(pod -> isStable(observed, pod))) {
+      return Optional.empty();
+    }
+    // A restarted operator has no earlier reading, but the status has the last stable cluster.
+    Optional<Instant> earlier =
+        readings.isEmpty()
+            ? storedSteadySince(observed)
+            : steadySince.filter(
+                _ -> observed.pods().stream().allMatch(pod -> hasSameKey(observed, pod.name())));
+    return earlier.filter(now::isAfter).or(() -> Optional.of(now));
+  }
+
+  private static Optional<Instant> storedSteadySince(ObservedCluster observed) {
+    return observed
+        .storedState()
+        .disruption()
+        .lastStable()
+        .filter(
+            stable ->
+                observed.pods().stream()
+                    .allMatch(pod -> observed.clusterKey(pod.name()).is(stable.clusterKey())))
+        .map(StableClusterSnapshot::since);
+  }
+
+  private boolean hasSameKey(ObservedCluster observed, String pod) {
+    AerospikeNodeInfo last = readings.get(pod);
+    return last != null
+        && observed.node(pod).map(node -> node.membership().key()).is(last.membership().key());
+  }
+
+  /** Returns whether the counters in this state include all failures of the last cluster change. */
+  boolean hasSettled() {
+    return steadySince.filter(since -> !at.isBefore(since.plus(TIME_TO_SETTLE))).isPresent();
   }
 
   private SortedMap<String, Instant> forming(ObservedCluster observed, Instant now) {

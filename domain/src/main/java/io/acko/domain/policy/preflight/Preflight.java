@@ -488,8 +488,8 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
 
   /**
    * Returns whether the status has recorded the result, so that the next attempt needs a new pod. A
-   * pod that waits for an image or a volume is kept during the backoff, because the kubelet
-   * retries.
+   * pod that waits for an image, a volume or a Secret is kept during the backoff, because the
+   * kubelet retries.
    */
   private boolean isReported(Instant now) {
     return switch (observed.status().breaker().state()) {
@@ -500,6 +500,7 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
               && skipReason().isEmpty()
               && problem()
                   .filter(problem -> problem.reason() != FailureReason.IMAGE_PULL_FAILED)
+                  .filter(problem -> !problem.namesMissingObject())
                   .isPresent();
     };
   }

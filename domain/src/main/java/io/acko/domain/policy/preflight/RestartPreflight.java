@@ -107,7 +107,9 @@ public final class RestartPreflight {
                     pod,
                     "%s would not start again, as preflight pod %s shows: %s"
                         .formatted(pod, preflight.name(), missing.text()),
-                    "restore the Secret or ConfigMap that the events of the preflight pod name"));
+                    missing.namesMissingObject()
+                        ? "restore the Secret or ConfigMap that the message names"
+                        : "restore the Secret or ConfigMap that the events of the preflight pod name"));
   }
 
   /**

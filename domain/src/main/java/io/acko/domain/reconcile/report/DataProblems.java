@@ -68,11 +68,14 @@ final class DataProblems {
               .formatted(namespaces, pods));
     }
     if (loss.kind() == PossibleDataLoss.Kind.RECENT_WRITES) {
+      String how =
+          loss.pods().size() == 1
+              ? "failed, and may have had the only copy of these writes"
+              : "failed together, or before the cluster had recovered";
       return new Problem(
           Reason.RECENT_WRITES_MAY_BE_LOST,
           namespaces,
-          "Recent writes to namespace %s may be lost: %s failed together, or before the cluster had recovered"
-              .formatted(namespaces, pods));
+          "Recent writes to namespace %s may be lost: %s %s".formatted(namespaces, pods, how));
     }
     DisruptionState state = input.operatorState().disruption();
     SafetyContext context = SafetyContext.of(input.observed(), input.operatorState(), input.now());

@@ -3,6 +3,7 @@ package io.acko.domain.policy.preflight;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.observation.PodProblem;
+import io.acko.domain.status.Reason;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +47,20 @@ class PreflightCleanupPolicyTest {
     PreflightFixture killed = PreflightFixture.upgrading();
     killed.withPod(PodProblem.terminated("aerospike-server", "OOMKilled", 137, "")).reconcile();
     assertThat(killed.steps()).containsExactly("Delete Pod");
+  }
+
+  @Test
+  void keepsAPodThatWaitsForASecretAndAdvisesToCreateIt() {
+    PodProblem noSecret =
+        PodProblem.waiting(
+                "aerospike-server", "i", "CreateContainerConfigError", "secret \"s\" not found")
+            .orElseThrow();
+
+    test.withPod(noSecret).reconcile();
+
+    assertThat(test.steps()).isEmpty();
+    assertThat(test.cluster.status().problem(Reason.RECONCILE_ERROR).orElseThrow().action())
+        .startsWith("create the Secret");
   }
 
   @Test

@@ -135,6 +135,35 @@ class ServiceProblemsTest {
     assertThat(alarms()).doesNotContain(Reason.WRITES_TIME_OUT);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "WRITES_TIME_OUT, client_write_timeout, false",
+    "WRITES_TIME_OUT, client_write_timeout, true",
+    "HOT_KEY, fail_key_busy, false",
+    "TTL_WRITES_DISABLED, client_write_error, false",
+    "BATCH_TOO_LARGE, statistics/batch_index_error, false"
+  })
+  void failuresCountOnlyOnceTheClusterHasSettled(
+      Reason reason, String counter, boolean operatorRestarts) {
+    report(counter + "=0");
+    cluster.joined("ABC");
+    set(POD, "config/test/transaction-pending-limit=20 config/test/nsup-period=0");
+    report("service/batch-max-requests=10 " + counter + "=0");
+    if (operatorRestarts) {
+      cluster.forgetReadings();
+      report(counter + "=0", Duration.ofSeconds(1));
+    }
+
+    report(counter + "=500", Duration.ofSeconds(2));
+    assertThat(cluster.status().problem(reason)).isEmpty();
+    // However late the next reading is, its rise includes the first seconds of the new cluster.
+    report(counter + "=1000", Duration.ofMinutes(1));
+    assertThat(cluster.status().problem(reason)).isEmpty();
+
+    report(counter + "=1500", Duration.ofSeconds(8));
+    assertThat(cluster.status().problem(reason)).isPresent();
+  }
+
   @Test
   void batchThatAClientAbandonsIsNoAlarm() {
     report("service/batch-max-requests=5000 statistics/batch_index_error=0");

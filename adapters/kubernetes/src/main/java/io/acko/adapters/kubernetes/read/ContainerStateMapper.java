@@ -1,5 +1,6 @@
 package io.acko.adapters.kubernetes.read;
 
+import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ObjectNames;
 import io.fabric8.kubernetes.api.model.ContainerState;
@@ -8,7 +9,9 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodStatus;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Derives the state of a pod's Aerospike server container. */
 final class ContainerStateMapper {
@@ -37,7 +40,24 @@ final class ContainerStateMapper {
           : ServerContainerState.RUNNING;
     }
     boolean ended = state != null && state.getTerminated() != null;
-    return ended || hasRun(container) ? ServerContainerState.ENDED : ServerContainerState.ABSENT;
+    return (ended || hasRun(container)) && !hasEndedAsPlanned(container)
+        ? ServerContainerState.ENDED
+        : ServerContainerState.ABSENT;
+  }
+
+  /** Returns whether the latest run of a container that does not run had a planned end. */
+  static boolean hasEndedAsPlanned(ContainerStatus container) {
+    return Stream.of(container.getState(), container.getLastState())
+        .filter(Objects::nonNull)
+        .flatMap(state -> Stream.ofNullable(state.getTerminated()))
+        .findFirst()
+        .filter(
+            end ->
+                PodProblem.isPlannedEnd(
+                    Objects.requireNonNullElse(end.getExitCode(), -1),
+                    Objects.requireNonNullElse(end.getMessage(), ""),
+                    Objects.requireNonNullElse(container.getRestartCount(), 0)))
+        .isPresent();
   }
 
   private static boolean hasRun(ContainerStatus container) {

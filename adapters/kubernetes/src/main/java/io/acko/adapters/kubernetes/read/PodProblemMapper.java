@@ -79,7 +79,9 @@ final class PodProblemMapper {
     }
     String reason = requireNonNullElse(waiting.getReason(), "");
     if (last.isPresent() && RESTARTING.contains(reason)) {
-      return Optional.of(terminated(container, last.get()));
+      return ContainerStateMapper.hasEndedAsPlanned(container)
+          ? Optional.empty()
+          : Optional.of(terminated(container, last.get()));
     }
     return PodProblem.waiting(
         container.getName(),

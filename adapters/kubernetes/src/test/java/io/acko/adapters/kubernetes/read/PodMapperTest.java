@@ -121,6 +121,32 @@ class PodMapperTest {
     assertThat(killed.containers().reportedMissingData()).isFalse();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          state: %s                                                                     | true  | ABSENT | false
+          state: {waiting: {reason: CrashLoopBackOff}}, lastState: %s                   | true  | ABSENT | false
+          state: {waiting: {reason: CrashLoopBackOff}}, lastState: %s                   | false | ENDED  | true
+          state: {waiting: {reason: CrashLoopBackOff}}, lastState: %s, restartCount: 2  | true  | ENDED  | true
+          state: {waiting: {reason: ErrImagePull}}, lastState: %s                       | true  | ABSENT | true
+          """)
+  void onlyTheFirstRunEndsAsPlanned(
+      String status, boolean reports, ServerContainerState server, boolean fails) {
+    String end =
+        "{terminated: {exitCode: 0, message: '%s'}}"
+            .formatted(reports ? PodProblem.DATA_MISSING : "");
+
+    ObservedPod pod =
+        read(
+            "status: {phase: Running, containerStatuses: [{name: aerospike-server, %s}]}"
+                .formatted(status.formatted(end)));
+
+    assertThat(pod.server()).isEqualTo(server);
+    assertThat(pod.problem().isPresent()).isEqualTo(fails);
+  }
+
   @Test
   void unreadyPodHasTransitionTime() {
     ObservedPod pod =

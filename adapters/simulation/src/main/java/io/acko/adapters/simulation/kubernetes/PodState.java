@@ -18,6 +18,7 @@ import java.util.function.Consumer;
  * @param ready whether the pod is Ready
  * @param waitingReason why a container is waiting, or empty
  * @param lastTermination the last termination of the server container
+ * @param terminations how often the server container has ended in this pod
  * @param nodeUnreachable whether the Kubernetes node is unreachable
  * @param volumesInitialized whether the volume init container has succeeded
  * @param configFiles the ConfigMap data that the init container copied
@@ -35,6 +36,7 @@ public record PodState(
     Optional<Instant> notReadySince,
     String waitingReason,
     Optional<ContainerExit> lastTermination,
+    int terminations,
     boolean nodeUnreachable,
     boolean volumesInitialized,
     JsonObject configFiles,
@@ -87,6 +89,7 @@ public record PodState(
         notReadySince,
         waitingReason,
         Optional.empty(),
+        /* terminations= */ 0,
         /* nodeUnreachable= */ false,
         /* volumesInitialized= */ false,
         JsonObject.EMPTY,
@@ -112,7 +115,12 @@ public record PodState(
   }
 
   PodState failing(String why, ContainerExit end, Instant now) {
-    return waiting(why, now).with(next -> next.lastTermination = Optional.of(end));
+    return waiting(why, now)
+        .with(
+            next -> {
+              next.lastTermination = Optional.of(end);
+              next.terminations++;
+            });
   }
 
   PodState pullFailed(Instant now) {
@@ -173,6 +181,11 @@ public record PodState(
         .isPresent();
   }
 
+  /** Returns the kubelet's {@code restartCount}, which rises only when the next run starts. */
+  public int restarts() {
+    return running ? terminations : Math.max(0, terminations - 1);
+  }
+
   PodState withRefillReport(String report) {
     return with(next -> next.refillReport = Optional.of(report));
   }
@@ -212,6 +225,7 @@ public record PodState(
     Optional<Instant> notReadySince = notReadySince();
     String waitingReason = waitingReason();
     Optional<ContainerExit> lastTermination = lastTermination();
+    int terminations = terminations();
     boolean nodeUnreachable = nodeUnreachable();
     boolean volumesInitialized = volumesInitialized();
     JsonObject configFiles = configFiles();
@@ -229,6 +243,7 @@ public record PodState(
           notReadySince,
           waitingReason,
           lastTermination,
+          terminations,
           nodeUnreachable,
           volumesInitialized,
           configFiles,

@@ -99,7 +99,7 @@ final class StoredPodMapper {
       return Optional.of(PodProblem.terminated(ObjectNames.EXPORTER_CONTAINER, "Error", 2, ""));
     }
     boolean pullFailed = state.waitingReason().equals(PodState.PULL_FAILED);
-    if (state.waitingReason().isEmpty() || pullFailed) {
+    if (state.waitingReason().isEmpty() || pullFailed || hasEndedAsPlanned(state)) {
       return pod.unpullableContainer()
           .filter(_ -> state.running() || pullFailed)
           .flatMap(
@@ -118,6 +118,13 @@ final class StoredPodMapper {
                     PodProblem.terminated(
                         ObjectNames.SERVER_CONTAINER, "Error", end.exitCode(), end.message()))
             .orElseGet(() -> PodProblem.ofPod(state.waitingReason(), "")));
+  }
+
+  private static boolean hasEndedAsPlanned(PodState state) {
+    return state
+        .lastTermination()
+        .filter(end -> PodProblem.isPlannedEnd(end.exitCode(), end.message(), state.restarts()))
+        .isPresent();
   }
 
   private static Optional<String> nonEmpty(String text) {
@@ -148,6 +155,7 @@ final class StoredPodMapper {
     return state.node().isEmpty()
             || state.waitingReason().isEmpty()
             || state.waitingReason().equals(PodState.PULL_FAILED)
+            || hasEndedAsPlanned(state)
         ? ServerContainerState.ABSENT
         : ServerContainerState.ENDED;
   }

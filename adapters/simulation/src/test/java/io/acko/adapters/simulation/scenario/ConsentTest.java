@@ -7,6 +7,7 @@ import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
@@ -147,6 +148,24 @@ class ConsentTest {
     cluster.edit(spec -> spec.replicationFactor(1).image(IMAGE));
 
     assertCompleted();
+  }
+
+  @Test
+  void renameOfTheDataFileRaisesNoAlarm() {
+    cluster.spec().size(3).pvcs(true);
+    begin();
+    cluster.oracles().checkAlarms(env);
+
+    cluster.edit(spec -> spec.storageEngine(JsonObject.of("file", "/opt/aerospike/data/new.dat")));
+    // The start script ends its first run only if the ConfigMap still lists the pod as a member.
+    cluster.await(() -> env.user().pods().stream().anyMatch(StoredObject::terminating));
+    env.operator().stop();
+    cluster.await(
+        () -> env.user().pods().stream().anyMatch(pod -> pod.pod().reportedMissingData()));
+    env.operator().start();
+
+    assertCompleted();
+    assertThat(cluster.status().restarts()).hasSize(3);
   }
 
   @Test

@@ -107,7 +107,7 @@ final class PodStatusSerializer {
             .put("name", ObjectNames.SERVER_CONTAINER)
             .put("containerID", "simulated://" + state.address())
             .put("ready", state.containersReady())
-            .put("restartCount", state.lastTermination().isPresent() ? 1 : 0);
+            .put("restartCount", state.restarts());
     state.lastTermination().ifPresent(end -> server.put("lastState", ended(end)));
     return List.of(server.put("state", now(state)).build());
   }
