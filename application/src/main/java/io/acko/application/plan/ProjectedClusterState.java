@@ -10,6 +10,7 @@ import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
@@ -44,12 +45,17 @@ public final class ProjectedClusterState {
         case WriteStep.PatchMetadata(_, MetadataPatch patch, _) ->
             cluster = cluster.withResource(patched(cluster.resource(), patch));
         case WriteStep.Delete(ObjectRef target, _, _) -> cluster = without(cluster, target);
+        case WriteStep.MergeMetadata(ObjectRef target, JsonObject metadata, var seen)
+            when target.kind() == ObjectKind.PERSISTENT_VOLUME_CLAIM -> {
+          Manifest patch = new Manifest(target, JsonObject.of("metadata", metadata));
+          cluster = applied(cluster, patch, Optional.of(seen.uid()));
+        }
         // A fence is a write whose only purpose is to change the resourceVersion.
         case WriteStep.Annotate note when note.isFence() -> {}
         case WriteStep.Scale _,
             WriteStep.RestartPod _,
             WriteStep.RecordSettings _,
-            WriteStep.PatchPod _,
+            WriteStep.MergeMetadata _,
             WriteStep.Annotate _,
             WriteStep.SetReadinessGate _,
             WriteStep.SendInfoCommands _ -> {

@@ -152,9 +152,9 @@ public enum PersistedKey {
   CUSTOM_METADATA(
       Kind.ANNOTATION,
       "acko.io/custom-metadata",
-      "a pod",
+      "a pod or a PVC",
       Writer.OPERATOR,
-      "Records which labels and annotations the pod got from spec.podSpec.metadata. The "
+      "Records which labels and annotations came from the spec. The "
           + "value is their hash, followed by their keys."),
   DEFAULTS_VERSION(
       Kind.ANNOTATION,

@@ -73,7 +73,7 @@ public record PodTemplate(
             .putText(PersistedKey.EGRESS_BANDWIDTH.key(), networking.egressBandwidth())
             .put(ObjectNames.CONFIG_HASH, ServerConfig.of(spec, rack).hash(names))
             .put(ObjectNames.POD_SPEC_HASH, PodSpecHash.digest(spec, rack))
-            .putText(ObjectNames.CUSTOM_METADATA, PodMetadata.index(user))
+            .putText(ObjectNames.CUSTOM_METADATA, CustomMetadataIndex.of(user))
             .putText(ObjectNames.VOLUME_INIT_ID, mark.map(VolumeInitMarker::text));
     if (spec.pod().readinessGate()) {
       // This is an annotation and not spec.readinessGates. With a real gate, a new pod could not

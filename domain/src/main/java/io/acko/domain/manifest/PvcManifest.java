@@ -4,6 +4,7 @@ import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.manifest.CustomMetadataIndex.Key;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.RecordedDefaults;
@@ -16,9 +17,12 @@ import io.acko.domain.spec.VolumeSource;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.PodProfile;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Builds the mutable fields of an existing PVC: labels, annotations and requested size. */
 public final class PvcManifest {
@@ -32,6 +36,13 @@ public final class PvcManifest {
           .put(PersistedKey.ARGO_CD_SYNC_OPTIONS.key(), "Prune=false,Delete=false")
           .put(PersistedKey.ARGO_CD_COMPARE_OPTIONS.key(), "IgnoreExtraneous")
           .build();
+
+  /**
+   * The keys that are never removed, even if the spec once had them. They are records of the
+   * operator or of Kubernetes, which also refuses to remove the annotation for the StorageClass.
+   */
+  private static final Pattern RECORDS =
+      Pattern.compile("(acko|(pv|volume|volume\\.beta)\\.kubernetes)\\.io/.*");
 
   private PvcManifest() {}
 
@@ -58,12 +69,7 @@ public final class PvcManifest {
     ClusterResource owner = observed.resource();
     PodProfile profile =
         PodProfile.on(observed.object(owner.names().statefulSet(pvc.rack())).orElse(pvc.object()));
-    CustomMetadata user = CustomMetadata.NONE;
-
-    if (pvc.volumeIn(owner.spec()).map(Volume::source).orElse(null)
-        instanceof VolumeSource.PvcTemplate desired) {
-      user = desired.metadata();
-    }
+    CustomMetadata user = customMetadata(observed, pvc).orElse(CustomMetadata.NONE);
     ObjectRef ref = pvc.object().ref();
     JsonObject metadata =
         JsonObject.build()
@@ -84,6 +90,63 @@ public final class PvcManifest {
             .build());
   }
 
+  /**
+   * Returns the merge patch that removes the labels and annotations that the spec no longer has,
+   * and updates the {@link CustomMetadataIndex}; empty if neither is needed. The PVC of a removed
+   * rack or volume keeps its keys, because the spec no longer describes that PVC.
+   */
+  public static Optional<JsonObject> removals(ObservedCluster observed, Pvc pvc) {
+    Optional<CustomMetadata> user = customMetadata(observed, pvc);
+    if (user.isEmpty()) {
+      return Optional.empty();
+    }
+    String index = CustomMetadataIndex.of(user.get()).orElse("");
+    Optional<String> recorded = pvc.object().annotation(ObjectNames.CUSTOM_METADATA);
+    if (recorded.equals(Optional.of(index))) {
+      return Optional.empty();
+    }
+    JsonObject desired = of(observed, pvc).body().map("metadata");
+    List<JsonObject> removals =
+        recorded
+            .map(CustomMetadataIndex::parse)
+            .orElseGet(() -> keysFromTemplate(observed, pvc))
+            .filter(key -> key.valueIn(desired).isEmpty() && !RECORDS.matcher(key.name()).matches())
+            .map(key -> key.copyFrom(desired))
+            .toList();
+    if (removals.isEmpty() && recorded.isEmpty() && index.isEmpty()) {
+      return Optional.empty();
+    }
+    // An empty index stays on the PVC. Otherwise the template would count again, and the operator
+    // would remove a key of the template that another tool has set since.
+    JsonObject newIndex =
+        JsonObject.of("annotations", JsonObject.of(ObjectNames.CUSTOM_METADATA, index));
+    return Optional.of(removals.stream().reduce(newIndex, JsonObject::overlaidBy));
+  }
+
+  /**
+   * Returns the keys that a PVC got from its template. The template is immutable, so a new PVC also
+   * gets keys that the user has removed from the spec long ago.
+   */
+  private static Stream<Key> keysFromTemplate(ObservedCluster observed, Pvc pvc) {
+    JsonObject present = pvc.object().body().map("metadata");
+    return observed
+        .object(observed.names().statefulSet(pvc.rack()))
+        .flatMap(set -> StatefulSetManifest.claimTemplate(set, pvc.volume()))
+        .map(template -> template.map("metadata"))
+        .stream()
+        .flatMap(
+            template ->
+                CustomMetadataIndex.keysOf(template)
+                    .filter(key -> key.valueIn(template).equals(key.valueIn(present))));
+  }
+
+  private static Optional<CustomMetadata> customMetadata(ObservedCluster observed, Pvc pvc) {
+    return pvc.volumeIn(observed.spec()).map(Volume::source).orElse(null)
+            instanceof VolumeSource.PvcTemplate desired
+        ? Optional.of(desired.metadata())
+        : Optional.empty();
+  }
+
   static JsonObject labels(ClusterResource owner, int rack, String volume, CustomMetadata user) {
     SortedMap<String, String> labels =
         ManifestFragments.labels(user.labels(), owner.names().rackLabels(rack));
@@ -93,14 +156,15 @@ public final class PvcManifest {
   }
 
   /**
-   * Returns the annotations of a PVC. They omit {@link ObjectNames#VOLUME_STATE}, which records
-   * whether a server may have written to the volume. That annotation is changed only by a separate
-   * write with a precondition.
+   * Returns the annotations of a PVC. They omit the records that only a separate write with a
+   * precondition may change, such as whether a server may have written to the volume.
    */
   static JsonObject annotations(
       ClusterResource owner, CustomMetadata user, boolean cascadeDelete, PodProfile profile) {
     return user.annotations()
         .without(ObjectNames.VOLUME_STATE)
+        .without(ObjectNames.STALE)
+        .without(ObjectNames.CUSTOM_METADATA)
         .overlaidBy(profile.annotations())
         .overlaidBy(argoCdOptions(user.annotations()))
         .overlaidBy(RecordedDefaults.annotations(owner))

@@ -109,7 +109,7 @@ public final class StatefulSetManifest {
     return template.text("metadata", "name").orElse("");
   }
 
-  private static Optional<JsonObject> claimTemplate(ObservedObject set, String volume) {
+  static Optional<JsonObject> claimTemplate(ObservedObject set, String volume) {
     return set.body()
         .objects("spec", "volumeClaimTemplates")
         .filter(template -> name(template).equals(volume))

@@ -100,8 +100,8 @@ public sealed interface WriteStep {
     }
   }
 
-  /** Merges labels and annotations into a pod's metadata. A null value removes its key. */
-  record PatchPod(ObjectRef target, JsonObject metadata, WritePrecondition precondition)
+  /** Merges labels and annotations into a pod or a PVC. A null value removes its key. */
+  record MergeMetadata(ObjectRef target, JsonObject metadata, WritePrecondition precondition)
       implements ApiWrite {}
 
   /** Patches the metadata of the cluster resource. */

@@ -28,6 +28,7 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.lifecycle.DeletionPolicy;
 import io.acko.domain.reconcile.report.EventFactory;
+import io.acko.domain.reconcile.report.RefillEvents;
 import io.acko.domain.reconcile.report.RolloutEvents;
 import io.acko.domain.reconcile.report.StatusCalculator;
 import io.acko.domain.reconcile.report.StatusInput;
@@ -435,10 +436,10 @@ final class OutcomeEvaluator {
     }
     for (int i = 0; i < outcomes.size(); i++) {
       if (outcomes.get(i) instanceof StepOutcome.Done(var version)) {
-        EventFactory.of(decision.plan().inRunOrder(outcomes).get(i), version, decision.observed())
-            .ifPresent(events::add);
-        EventFactory.preflightSkipped(
-                decision.plan().inRunOrder(outcomes).get(i), decision.observed(), cache)
+        WriteStep step = decision.plan().inRunOrder(outcomes).get(i);
+        EventFactory.of(step, version, decision.observed()).ifPresent(events::add);
+        RefillEvents.of(step, decision).ifPresent(events::add);
+        EventFactory.preflightSkipped(step, decision.observed(), cache)
             .filter(event -> !events.contains(event))
             .ifPresent(events::add);
       }

@@ -109,7 +109,7 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
 
   public static final String POD_SPEC_HASH = PersistedKey.PODSPEC_HASH.key();
 
-  /** Pod annotation: a hash of {@code spec.podSpec.metadata}, followed by its keys. */
+  /** Pod and PVC annotation: a hash of the user's labels and annotations, and their keys. */
   public static final String CUSTOM_METADATA = PersistedKey.CUSTOM_METADATA.key();
 
   public static final String FINALIZER = PersistedKey.STORAGE_FINALIZER.key();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.failure.ValidationFinding;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +116,43 @@ class PodEnvironmentValidationTest {
 
     assertThat(rules(volumes + ", aerospikeConfig: {" + config + "}"))
         .isEqualTo(missing ? List.of("directory-missing") : List.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      /data/logs/a.log  | volume 'data', which the data files need
+      /data/own/a.log   | volume 'own'
+      /shipped/a.log    | volume 'shipped'
+      /var/log/a.log    | the pod's ephemeral storage
+      /rotated/a.log    |
+      /absent/a.log     |
+      /dev/stdout       |
+      /proc/self/fd/1   |
+      console           |
+      """)
+  void warnsOfALogFileThatNothingRotates(String name, @Nullable String filled) {
+    String spec =
+        """
+        aerospikeConfig: {logging: [{name: %s}], namespaces: [{name: a,
+          storage-engine: {type: device, file: /data/a.dat, filesize: 1G}}]},
+        podSpec: {sidecars: [{name: s, image: "s:1"}]},
+        storage: {volumes: [
+          {name: data, source: {persistentVolume: {size: 2Gi}}, aerospike: {path: /data},
+           sidecars: [{containerName: s, path: /data}]},
+          {name: own, source: {persistentVolume: {size: 1Gi}}, aerospike: {path: /data/own}},
+          {name: shipped, source: {emptyDir: {}}, aerospike: {path: /shipped},
+           sidecars: [{containerName: s, path: /shipped, readOnly: true}]},
+          {name: rotated, source: {emptyDir: {}}, aerospike: {path: /rotated},
+           sidecars: [{containerName: s, path: /rotated}]}]}
+        """;
+
+    assertThat(validate(spec.formatted(name)).warnings())
+        .filteredOn(finding -> finding.rule().equals("log-file-not-rotated"))
+        .map(finding -> finding.message().replaceFirst(".* fills ", ""))
+        .isEqualTo(Stream.ofNullable(filled).toList());
   }
 
   @Tag("B192")

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Checks that the paths in the Aerospike configuration exist in the pod and are not shared with
- * other pods.
+ * Checks that the paths in the Aerospike configuration exist in the pod, are not shared with other
+ * pods, and do not fill a disk.
  */
 final class ServerPathRules {
   private static final String CONFIG = "spec.aerospikeConfig.";
@@ -36,7 +36,16 @@ final class ServerPathRules {
           "/dev/shm");
 
   private static final Set<String> STREAMS =
-      Set.of("/dev/stdout", "/dev/stderr", "/dev/null", "/proc/1/fd/1", "/proc/1/fd/2");
+      Set.of(
+          "/dev/stdout",
+          "/dev/stderr",
+          "/dev/null",
+          "/dev/fd/1",
+          "/dev/fd/2",
+          "/proc/1/fd/1",
+          "/proc/1/fd/2",
+          "/proc/self/fd/1",
+          "/proc/self/fd/2");
 
   static final List<ValidationRule> ALL =
       List.of(
@@ -47,6 +56,12 @@ final class ServerPathRules {
                   + "and the server fails to start without it",
               "mount a writable volume there, or change or remove the setting",
               RackStorageLayout.each(ServerPathRules::missingDirectories)),
+          ValidationRule.warning(
+              "log-file-not-rotated",
+              CONFIG + "logging[*].name",
+              "nothing rotates the log file '{}', so it grows until it fills {}",
+              "log to the console instead, or put the file on a volume without data that a sidecar mounts to rotate it",
+              RackStorageLayout.each(ServerPathRules::growingLogs)),
           ValidationRule.errorUnlessRunning(
               "syslog-socket-missing",
               CONFIG + "logging[*].name",
@@ -81,8 +96,7 @@ final class ServerPathRules {
         Stream.of(
                 rack.dataPaths("file").stream(),
                 setting(rack, "service", "pidfile"),
-                sinks(rack, "file")
-                    .map(sink -> new DataPath(rack.path(sink.path() + ".name"), sink.labelText())))
+                logFiles(rack))
             .flatMap(paths -> paths)
             .filter(file -> !STREAMS.contains(file.name()) && !isMountPoint(rack, file.name()));
     return Stream.concat(
@@ -117,12 +131,52 @@ final class ServerPathRules {
 
   private static Stream<RuleMatch> missing(
       RackStorageLayout rack, DataPath setting, String directory) {
-    boolean exists =
-        rack.storage()
-            .volumeContaining(directory)
-            .map(volume -> volume.isWritable() || volume.isBlock())
-            .orElse(WRITABLE.contains(directory));
-    return exists ? Stream.empty() : Stream.of(setting.match(directory));
+    return exists(rack, directory) ? Stream.empty() : Stream.of(setting.match(directory));
+  }
+
+  private static boolean exists(RackStorageLayout rack, String directory) {
+    return rack.storage()
+        .volumeContaining(directory)
+        .map(volume -> volume.isWritable() || volume.isBlock())
+        .orElse(WRITABLE.contains(directory));
+  }
+
+  /**
+   * Reports the log files that grow without a limit. The server never rotates a file, and writes
+   * about 17 MiB a day even when it is idle. A file that the server cannot create is left to the
+   * rule for missing directories.
+   */
+  private static Stream<RuleMatch> growingLogs(RackStorageLayout rack) {
+    return logFiles(rack)
+        .filter(log -> rack.isKnown() && !STREAMS.contains(log.name()))
+        .filter(log -> isMountPoint(rack, log.name()) || exists(rack, parent(log.name())))
+        .flatMap(log -> filledBy(rack, log).map(log::match).stream());
+  }
+
+  /**
+   * Describes the storage that a log file fills; empty if a sidecar may rotate the file. A sidecar
+   * on a data volume does not count, because it usually has another purpose.
+   */
+  private static Optional<String> filledBy(RackStorageLayout rack, DataPath log) {
+    Optional<Volume> found = rack.storage().volumeContaining(log.name());
+    if (found.isEmpty()) {
+      return Optional.of("the pod's ephemeral storage");
+    }
+    Volume volume = found.get();
+    boolean holdsData =
+        rack.dataPaths("file").stream()
+            .anyMatch(data -> rack.storage().volumeContaining(data.name()).equals(found));
+    if (holdsData) {
+      return Optional.of("volume '" + volume.name() + "', which the data files need");
+    }
+    return volume.sidecars().stream().anyMatch(mount -> !mount.options().isTrue("readOnly"))
+        ? Optional.empty()
+        : Optional.of("volume '" + volume.name() + "'");
+  }
+
+  private static Stream<DataPath> logFiles(RackStorageLayout rack) {
+    return sinks(rack, "file")
+        .map(sink -> new DataPath(rack.path(sink.path() + ".name"), sink.labelText()));
   }
 
   private static boolean isMountPoint(RackStorageLayout rack, String path) {

@@ -21,7 +21,7 @@ public final class PodMetadataPolicy implements ReconcilePolicy {
           .forPod(pod.name())
           .filter(_ -> !pod.terminating())
           .flatMap(set -> PodMetadata.patch(pod, set.object()))
-          .map(patch -> new WriteStep.PatchPod(pod.ref(), patch, WritePrecondition.of(pod)))
+          .map(patch -> new WriteStep.MergeMetadata(pod.ref(), patch, WritePrecondition.of(pod)))
           .ifPresent(steps::add);
     }
     return PolicyResult.of(steps);

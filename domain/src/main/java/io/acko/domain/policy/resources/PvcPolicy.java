@@ -1,5 +1,6 @@
 package io.acko.domain.policy.resources;
 
+import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.PvcManifest;
@@ -47,8 +48,10 @@ public final class PvcPolicy implements ReconcilePolicy {
     ClusterPvcs pvcs = context.pvcs();
     RackTopology topology = context.topology();
     List<WriteStep> kept =
-        keep(
-            context.observed(), pvcs.all().stream().filter(pvc -> hasPod(context.observed(), pvc)));
+        pvcs.all().stream()
+            .filter(pvc -> hasPod(context.observed(), pvc) && !pvc.object().terminating())
+            .flatMap(pvc -> update(context.observed(), pvc).stream())
+            .toList();
     List<Pvc> left =
         pvcs.all().stream().filter(pvc -> isAbandoned(context, topology, pvc)).toList();
     List<WriteStep> discarded = discard(context, topology);
@@ -115,19 +118,24 @@ public final class PvcPolicy implements ReconcilePolicy {
   public static PolicyResult expand(ReconcileContext context) {
     Stream<Pvc> small =
         context.pvcs().all().stream()
-            .filter(pvc -> pvc.isTooSmall(context.observed()))
+            .filter(pvc -> pvc.isTooSmall(context.observed()) && !pvc.object().terminating())
             // The write also adds the cluster UID label. A PVC without that label is therefore
             // expanded only if a pod uses the PVC.
             .filter(
                 pvc -> hasPod(context.observed(), pvc) || pvc.isMarkedBy(context.resource().uid()));
-    return PolicyResult.of(keep(context.observed(), small));
+    return PolicyResult.of(small.flatMap(pvc -> apply(context.observed(), pvc).stream()).toList());
   }
 
-  /** Returns the steps that bring the metadata and sizes of these PVCs up to date. */
-  private static List<WriteStep> keep(ObservedCluster observed, Stream<Pvc> pvcs) {
-    return pvcs.filter(pvc -> !pvc.object().terminating())
-        .flatMap(pvc -> keep(observed, pvc).stream())
-        .toList();
+  /**
+   * Returns the next step that brings the metadata and the size of a PVC up to date. The patch
+   * comes first, so that a key is on record before it is set and can always be removed again.
+   */
+  private static Optional<WriteStep> update(ObservedCluster observed, Pvc pvc) {
+    ObservedObject object = pvc.object();
+    return PvcManifest.removals(observed, pvc)
+        .<WriteStep>map(
+            patch -> new WriteStep.MergeMetadata(object.ref(), patch, WritePrecondition.of(object)))
+        .or(() -> apply(observed, pvc));
   }
 
   /** If the user allows a scale-up to reuse stale PVCs, marks them so that they are wiped first. */
@@ -152,7 +160,7 @@ public final class PvcPolicy implements ReconcilePolicy {
     return WriteStep.Annotate.of(pvc, ObjectNames.VOLUME_STATE, state.text());
   }
 
-  private static Optional<WriteStep> keep(ObservedCluster observed, Pvc pvc) {
+  private static Optional<WriteStep> apply(ObservedCluster observed, Pvc pvc) {
     Manifest desired = PvcManifest.of(observed, pvc);
     return desired.matches(pvc.object())
         ? Optional.empty()

@@ -16,7 +16,6 @@ import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.state.topology.HibernationProgress;
@@ -151,11 +150,10 @@ public final class EventFactory {
                   pod + " applied the configuration change without a restart",
                   "live/" + seen.uid().text() + "/" + seen.version().text()));
       case WriteStep.SetReadinessGate gate -> Optional.of(readinessGate(gate));
-      case WriteStep.Annotate annotate ->
-          annotate.annotation().equals(ObjectNames.REFILL_COMMAND)
-              ? RefillEvents.of(annotate, observed)
-              : Optional.empty();
-      case WriteStep.PatchMetadata _, WriteStep.PatchPod _, WriteStep.SendInfoCommands _ ->
+      case WriteStep.Annotate _,
+          WriteStep.PatchMetadata _,
+          WriteStep.MergeMetadata _,
+          WriteStep.SendInfoCommands _ ->
           Optional.empty();
     };
   }

@@ -7,8 +7,10 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ClusterEvent.Severity;
+import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Disruption;
@@ -27,19 +29,24 @@ import java.util.stream.Stream;
  * records from the other replicas. A refill keeps deleted records from returning, so a skipped or
  * abandoned one is a Warning.
  */
-final class RefillEvents {
+public final class RefillEvents {
   private static final String ABANDONED = "RefillAbandoned";
 
   private RefillEvents() {}
 
   /**
    * Returns the event for a refill command: the pod annotation with which the operator lets a pod
-   * empty its storage, or makes the pod keep it.
+   * empty its storage, or makes the pod keep it. Any other step has no such event.
    */
-  static Optional<ClusterEvent> of(WriteStep.Annotate command, ObservedCluster observed) {
+  public static Optional<ClusterEvent> of(WriteStep step, ReconcileDecision decision) {
+    if (!(step instanceof WriteStep.Annotate command)
+        || !command.annotation().equals(ObjectNames.REFILL_COMMAND)) {
+      return Optional.empty();
+    }
     if (command.value().isEmpty()) {
       return Optional.empty(); // The operator cleared the command of a pod copied by a tool.
     }
+    ObservedCluster observed = decision.observed();
     DisruptionState state = observed.storedState().disruption();
     if (!command.value().equals(ObservedRefill.KEEP)) {
       return state
@@ -51,13 +58,19 @@ final class RefillEvents {
                       "RefillAuthorized",
                       refill.withStage(Refill.Stage.AUTHORIZED)));
     }
-    if (state.lastStable().isPresent()) {
+    // With a history, the transitions of the status report a pod that keeps its storage. A cluster
+    // that never formed has no records that could return.
+    if (state.lastStable().isPresent()
+        || SafetyContext.of(observed, decision.stateAlways(), decision.at()).neverFormed()) {
       return Optional.empty();
     }
-    // The status records no stable cluster, which means that the earlier status was lost. Any
-    // pending refill was lost too.
+    // The status may have been lost together with a pending refill. But clients can also have used
+    // a cluster that was never stable, so the message names only what is known.
     return Optional.of(
-        kept(command.target().name(), command.precondition().uid(), "the status was lost"));
+        kept(
+            command.target().name(),
+            command.precondition().uid(),
+            "the status has no record of a stable cluster"));
   }
 
   /** Returns the event for the transition between two statuses. */

@@ -27,7 +27,7 @@ class PodMetadataPolicyTest {
             "{labels: {team: a, controller-revision-hash: x}, annotations: {acko.io/refill: x}}");
 
     JsonObject patch =
-        ((WriteStep.PatchPod) ((PolicyResult.Apply) result).steps().getFirst()).metadata();
+        ((WriteStep.MergeMetadata) ((PolicyResult.Apply) result).steps().getFirst()).metadata();
     assertThat(patch.map("labels")).isEqualTo(JsonObject.of("team", "a"));
     assertThat(patch.map("annotations").entries()).containsOnlyKeys(ObjectNames.CUSTOM_METADATA);
   }

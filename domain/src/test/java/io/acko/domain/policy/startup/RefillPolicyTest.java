@@ -23,6 +23,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.MigrationSettings;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.state.topology.PodRevisionComparison;
+import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Refill;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
@@ -313,6 +314,40 @@ class RefillPolicyTest {
     cluster.reconcile();
 
     assertThat(abandoned()).singleElement().asString().contains(PEER + " keeps its storage");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, false, 0", "500, false, 1", "0, true, 1"})
+  void withoutAHistoryWarnsOnlyIfTheClusterMayHaveRecords(
+      String records, boolean listsMembersWithData, int warnings) {
+    cluster.withSpec(TestCluster.changed(REFILL)).withPvcs();
+    replace();
+    cluster.reporting("namespace/test/objects", records);
+    cluster.reporting("namespace/test/master_objects", records);
+    ObservedObject configMap =
+        cluster.observed().object(cluster.observed().names().configMap(0)).orElseThrow();
+    JsonObject data =
+        JsonObject.build()
+            .put(StartupFiles.REFILL_DUE, "true")
+            .put(StartupFiles.MEMBERS, "demo-0-0\ndemo-0-1\ndemo-0-2\n")
+            .put(StartupFiles.MEMBERS_HAVE_DATA, listsMembersWithData ? "/data/a\n" : "")
+            .build();
+    JsonObject body = configMap.body().overlaidBy(JsonObject.of("data", data));
+    cluster.withObject(
+        new ObservedObject(
+            configMap.ref(),
+            configMap.uid(),
+            configMap.version(),
+            configMap.owner(),
+            /* terminating= */ false,
+            body));
+    cluster.status(ClusterStatus.NONE);
+
+    assertThat(cluster.reconcile().plan().steps())
+        .filteredOn(WriteStep.Annotate.class::isInstance)
+        .map(step -> ((WriteStep.Annotate) step).value())
+        .contains(ObservedRefill.KEEP);
+    assertThat(abandoned()).hasSize(warnings);
   }
 
   @Test

@@ -242,7 +242,8 @@ public final class PlanPrinter {
               : "record the settings that pod " + pod + " gets at each start of its server";
       case WriteStep.Annotate(var target, String annotation, String value, _) ->
           "annotate " + target + ": " + annotation + "=" + value;
-      case WriteStep.PatchPod patch -> "update the labels and annotations of " + patch.target();
+      case WriteStep.MergeMetadata patch ->
+          "update the labels and annotations of " + patch.target();
       case WriteStep.SetReadinessGate(String pod, boolean holds, _, _, _, _) ->
           "set the readiness gate of pod " + pod + (holds ? " to True" : " to False");
       case WriteStep.SendInfoCommands(_, var nodes, var orders) ->

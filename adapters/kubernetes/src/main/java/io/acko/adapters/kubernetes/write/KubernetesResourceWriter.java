@@ -72,7 +72,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
             annotate(owner, record, record.annotations(), record.precondition());
         case WriteStep.Annotate(_, var annotation, var value, var seen) ->
             annotate(owner, step, Map.of(annotation, value), seen);
-        case WriteStep.PatchPod(_, var metadata, var seen) ->
+        case WriteStep.MergeMetadata(_, var metadata, var seen) ->
             merge(owner, step, JsonObject.of("metadata", metadata.overlaidBy(preconditions(seen))));
         case WriteStep.SetReadinessGate gate -> setReadinessGate(owner, gate);
         case WriteStep.RestartPod(var pod, var seen, _, WriteStep.RemovalMethod method) ->

@@ -52,7 +52,7 @@ enum ErrorReasonLabel {
           WriteStep.Delete _,
           WriteStep.Scale _,
           WriteStep.Annotate _,
-          WriteStep.PatchPod _,
+          WriteStep.MergeMetadata _,
           WriteStep.SetReadinessGate _ ->
           of(step.target().kind());
     };

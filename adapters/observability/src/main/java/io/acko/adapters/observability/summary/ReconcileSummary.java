@@ -96,7 +96,7 @@ public record ReconcileSummary(
       case WriteStep.Scale _ -> "scale";
       case WriteStep.RestartPod _ -> "restart";
       case WriteStep.RecordSettings _ -> "record-settings";
-      case WriteStep.Annotate _, WriteStep.PatchPod _ -> "annotate";
+      case WriteStep.Annotate _, WriteStep.MergeMetadata _ -> "annotate";
       case WriteStep.SetReadinessGate _ -> "set-readiness-gate";
       case WriteStep.SendInfoCommands _ -> "send-info-commands";
     };

@@ -76,7 +76,7 @@ final class StoreResourceWriter implements ResourceWriter {
           ifNotFound(
               WriteResponseMapper.of(ApiRequest.Verb.WRITE, key, annotate(key, annotate)),
               superseded(key));
-      case WriteStep.PatchPod(var _, var metadata, var seen) ->
+      case WriteStep.MergeMetadata(var _, var metadata, var seen) ->
           ifNotFound(
               WriteResponseMapper.of(
                   key,

@@ -209,7 +209,7 @@ public final class PermanentFailureOracle implements Oracle {
             case NETWORK_POLICY, CILIUM_NETWORK_POLICY -> apply.expected().isEmpty();
             default -> false;
           };
-      case WriteStep.PatchPod _,
+      case WriteStep.MergeMetadata _,
           WriteStep.PatchMetadata _,
           WriteStep.RecordSettings _,
           WriteStep.Annotate _,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.simulation.aerospike.client.AcknowledgedWrites.AuditResult;
 import io.acko.adapters.simulation.aerospike.client.SimulatedClient;
 import io.acko.adapters.simulation.aerospike.data.DataPath.Read;
+import io.acko.adapters.simulation.api.SimulatedCluster;
 import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.engine.SimulationEngine;
@@ -71,6 +72,24 @@ class RefillScenarioTest {
   private static final String COMMAND = "acko restart demo -n default --pod demo-0-2 --refill";
 
   private final WhiteBoxCluster cluster = new WhiteBoxCluster(SEED);
+
+  @Test
+  void correctedClusterThatNeverStartedGetsNoWarningAboutRecords() {
+    String manifest =
+        CLUSTER
+            .replace(
+                "\"size\": 3,", "\"size\": 3, \"lifecycle\": {\"onPlannedRestart\": \"Refill\"},")
+            .replace(
+                "{\"namespaces\"", "{\"service\": {\"proto-fd-max\": 1500000}, \"namespaces\"");
+    SimulatedCluster created = SimulatedCluster.fromYaml(manifest).create();
+    assertThat(created.advance(Duration.ofMinutes(2)).phase()).isNotEqualTo(ClusterPhase.COMPLETED);
+
+    created.patch("{spec: {aerospikeConfig: {service: {proto-fd-max: 15000}}}}").awaitReady();
+
+    assertThat(created.events())
+        .map(Object::toString)
+        .noneMatch(event -> event.matches("(?is).*(records|lost|refill).*"));
+  }
 
   /** A point in the refill of {@link #TARGET}, identified by the state of its pod. */
   enum Moment {
