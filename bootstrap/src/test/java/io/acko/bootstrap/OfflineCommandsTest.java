@@ -159,12 +159,12 @@ class OfflineCommandsTest {
 
     assertThat(grown.code()).isEqualTo(7);
     assertThat(grown.out())
+        .startsWith("verdict: UNKNOWN")
         .containsSubsequence(
             "simulated rollout",
             "wrote ConfigMap/memory-3-0-config",
             "wrote StatefulSet/memory-3-0",
-            "pod memory-3-0-3 is ready",
-            "verdict: UNKNOWN");
+            "pod memory-3-0-3 is ready");
   }
 
   @Test

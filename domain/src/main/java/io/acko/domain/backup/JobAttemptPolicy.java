@@ -257,9 +257,27 @@ final class JobAttemptPolicy {
    * the pause between attempts, so the status would otherwise rarely show the cause.
    */
   private String withLastFailure(String message) {
-    return permit.breaker().isClean()
+    CircuitBreaker breaker = permit.breaker();
+    return breaker.isClean()
         ? message
-        : withoutPeriod(message) + ". The last attempt failed: " + permit.breaker().message();
+        : "%s. The last attempt failed: %s. %s"
+            .formatted(withoutPeriod(message), withoutPeriod(breaker.message()), outlook(breaker));
+  }
+
+  /** Returns what to do about a failure that is being retried, and how long the retries go on. */
+  private String outlook(CircuitBreaker breaker) {
+    return RemediationHints.lastReason(breaker).map(one -> advice(one) + " ").orElse("")
+        + RetryLimits.describe(observed, config);
+  }
+
+  private String advice(FailureReason reason) {
+    return RemediationHints.forJob(
+        reason,
+        switch (observed.resource()) {
+          case BackupResource.Backup backup -> backup.spec().destination();
+          case BackupResource.Restore restore -> RestorePolicy.store(restore, observed);
+          case BackupResource.Schedule schedule -> schedule.spec().backup().destination();
+        });
   }
 
   /**
@@ -533,13 +551,13 @@ final class JobAttemptPolicy {
         };
     Optional<FailureReason> reason = RemediationHints.lastReason(breaker);
     String message =
-        "%s. Failure %d%s; the next attempt is at %s%s"
+        "%s. Failure %d%s; the next attempt is at %s. %s"
             .formatted(
                 withoutPeriod(breaker.message()),
                 breaker.state().failures(),
                 reason.map(one -> " (" + one.text() + ")").orElse(""),
                 next.truncatedTo(ChronoUnit.SECONDS),
-                reason.map(one -> ". " + RemediationHints.forReason(one)).orElse(""));
+                outlook(breaker));
     return new JobProgress(
         JobProgress.State.WAITING,
         BackupReason.RETRY_PENDING.text(),
@@ -567,11 +585,11 @@ final class JobAttemptPolicy {
       return "Correct the spec, or create a new " + kind + " if the field cannot be changed";
     }
     if (reason.equals(Optional.of(FailureReason.ALREADY_ACCEPTED))) {
-      return RemediationHints.forReason(FailureReason.ALREADY_ACCEPTED);
+      return advice(FailureReason.ALREADY_ACCEPTED);
     }
     return "%s%s. To retry, run: kubectl annotate %s %s -n %s %s=true"
         .formatted(
-            reason.map(one -> RemediationHints.forReason(one) + " ").orElse(""),
+            reason.map(one -> advice(one) + " ").orElse(""),
             whyStopped,
             kind.toLowerCase(Locale.ROOT),
             owner.name(),

@@ -427,6 +427,12 @@ final class RestorePolicy {
     };
   }
 
+  /** Returns the store that a restore reads; empty while its AerospikeBackup is not complete. */
+  static Optional<BackupDestination> store(
+      BackupResource.Restore restore, BackupObservation observed) {
+    return source(restore, observed).map(Source::destination);
+  }
+
   private static Optional<Source> source(
       BackupResource.Restore restore, BackupObservation observed) {
     RestoreSpec spec = restore.spec();

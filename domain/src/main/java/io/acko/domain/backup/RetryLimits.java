@@ -3,12 +3,15 @@ package io.acko.domain.backup;
 import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.observation.BackupResource;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.RestoreSpec;
+import io.acko.domain.status.ChangeProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -67,6 +70,34 @@ final class RetryLimits {
     };
   }
 
+  /** Returns a sentence that announces the limits of {@link #reasonToStop}. */
+  static String describe(BackupObservation observed, CircuitBreakerConfig config) {
+    String untilOpen =
+        "The operator retries until %d attempts in a row have failed, which takes about %s"
+            .formatted(config.threshold(), ChangeProgress.text(timeUntilOpen(config)));
+    return switch (observed.resource()) {
+      case BackupResource.Backup backup when hasActiveSchedule(backup, observed) ->
+          "The operator retries until the schedule creates its next backup";
+      case BackupResource.Restore restore ->
+          untilOpen
+              + ". If no record was written, the retries then continue "
+              + (hasNoTimeLimit(restore) ? "until the restore succeeds" : "for an hour");
+      case BackupResource.Backup _, BackupResource.Schedule _ -> untilOpen;
+    };
+  }
+
+  /** Returns the sum of the delays until the breaker opens, rounded up to minutes. */
+  private static Duration timeUntilOpen(CircuitBreakerConfig config) {
+    int delays = config.threshold() - 1;
+    // The threshold can be very large, but the delays stop growing at the cap.
+    int growing = Math.min(delays, Long.SIZE);
+    Duration sum =
+        IntStream.rangeClosed(1, growing)
+            .mapToObj(config.backoff()::nominal)
+            .reduce(config.backoff().cap().multipliedBy(delays - growing), Duration::plus);
+    return Duration.ofMinutes(sum.toMinutes() + 1);
+  }
+
   private static Optional<String> successor(
       BackupResource.Backup backup, BackupObservation observed) {
     return later(backup, observed.othersOfCluster(BackupResource.Backup.class))
@@ -121,11 +152,15 @@ final class RetryLimits {
    */
   private static boolean isTooLate(
       BackupResource.Restore restore, BreakerOpenState open, Instant now) {
-    if (restore.metadata().labels().containsKey(ObjectNames.CLUSTER_UID_LABEL)
-        && restore.spec().existingRecords() == RestoreSpec.ExistingRecords.FAIL) {
+    if (hasNoTimeLimit(restore)) {
       return false;
     }
     Instant end = open.since().plus(RESTORE_TRIALS);
     return now.isAfter(end) || open.nextTrial().isAfter(end);
+  }
+
+  private static boolean hasNoTimeLimit(BackupResource.Restore restore) {
+    return restore.metadata().labels().containsKey(ObjectNames.CLUSTER_UID_LABEL)
+        && restore.spec().existingRecords() == RestoreSpec.ExistingRecords.FAIL;
   }
 }

@@ -6,6 +6,7 @@ import io.acko.domain.failure.Failure;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.BackupResource;
 import io.acko.domain.plan.Requeue;
+import io.acko.domain.reconcile.report.ScheduleCommands;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupKey;
 import io.acko.domain.spec.BackupKind;
@@ -235,9 +236,7 @@ final class SchedulePolicy {
                 new BackupResource.Schedule(schedule.metadata(), schedule.spec(), status), observed)
             .writes());
     Requeue recheck =
-        UnfinishedBackup.of(schedule, observed)
-            .map(UnfinishedBackup::requeue)
-            .orElse(Requeue.ON_CHANGE);
+        newestUnfinished().map(UnfinishedBackup::requeue).reduce(Requeue.ON_CHANGE, Requeue::or);
     return new BackupPlan(writes, retention.requeue().or(new Requeue(next)).or(recheck));
   }
 
@@ -325,16 +324,13 @@ final class SchedulePolicy {
           "The next backup is due, but " + describe(late.get()));
     }
     Optional<UnfinishedBackup.Obstacle> obstacle =
-        UnfinishedBackup.of(schedule, observed).flatMap(UnfinishedBackup::obstacle);
+        newestUnfinished().flatMap(one -> one.obstacle().stream()).findFirst();
     if (obstacle.isPresent()) {
       return retention.shownAs(
           JobProgress.State.WAITING, obstacle.get().reason().text(), obstacle.get().message());
     }
     Optional<BackupResource.Backup> failed =
-        inPhase(BackupPhase.COMPLETED, BackupPhase.FAILED)
-            .filter(backup -> !backup.isCopy())
-            .reduce((_, newer) -> newer)
-            .filter(backup -> backup.status().phase() == BackupPhase.FAILED);
+        histories().flatMap(history -> lastFailed(history).stream()).findFirst();
     if (failed.isPresent()) {
       return retention.shownAs(
           JobProgress.State.FAILED, BackupReason.BACKUP_FAILED.text(), describe(failed.get()));
@@ -356,25 +352,54 @@ final class SchedulePolicy {
             : message + ". Retention: " + retention.message());
   }
 
+  /**
+   * Returns the two lists of backups whose newest backup shows whether the schedule works, each
+   * oldest first. The first list has the schedule's own backups. The second has all backups with
+   * the same destination and Job settings, such as those of {@code acko backup}.
+   *
+   * <p>If such a manual backup fails, the schedule's next backup would fail too. But a successful
+   * manual backup does not hide a failure of the schedule's own backup.
+   */
+  private Stream<List<BackupResource.Backup>> histories() {
+    BackupSpec own = schedule.spec().backup();
+    Stream<BackupResource.Backup> withSameSettings =
+        observed
+            .othersOfCluster(BackupResource.Backup.class)
+            .filter(backup -> !backup.metadata().deleting())
+            .filter(backup -> backup.spec().destination().equals(own.destination()))
+            .filter(backup -> backup.spec().job().equals(own.job()));
+    return Stream.of(backups(schedule, observed), withSameSettings)
+        .map(history -> history.filter(backup -> !backup.isCopy()).toList());
+  }
+
+  private Stream<UnfinishedBackup> newestUnfinished() {
+    return histories().flatMap(history -> UnfinishedBackup.of(history, observed.now()).stream());
+  }
+
+  /** Returns the newest backup that has ended, if it has failed. */
+  private static Optional<BackupResource.Backup> lastFailed(List<BackupResource.Backup> history) {
+    List<BackupPhase> ended = List.of(BackupPhase.COMPLETED, BackupPhase.FAILED);
+    return history.reversed().stream()
+        .filter(backup -> ended.contains(backup.status().phase()))
+        .findFirst()
+        .filter(backup -> backup.status().phase() == BackupPhase.FAILED);
+  }
+
   private String howToConfirm(UnconfirmedBackup backup) {
-    BackupKey key = schedule.metadata().key();
     if (backup.state().isUnreadable()) {
       return backup.describe() + ". No backup is deleted until you confirm a later one";
     }
-    return "%s. No backup is deleted. To get missing records back, run: acko restore %s -n %s --schedule %s --existing-records Keep, then take a new backup and read this status again. Only if %6$s has the right data, confirm that backup. To do so, run: kubectl annotate --overwrite aerospikebackupschedule %4$s -n %3$s %s=%s"
+    return "%s. No backup is deleted. To get missing records back, run: %s, then take a new backup and read this status again. Only if %s has the right data, confirm that backup. To do so, run: %s"
         .formatted(
             backup.describe(),
-            ShellWord.of(schedule.clusterName()),
-            key.namespace(),
-            key.name(),
-            BackupScheduleSpec.CONFIRM,
-            ShellWord.of(backup.id().text()));
+            ScheduleCommands.restore(schedule),
+            ShellWord.of(backup.id().text()),
+            ScheduleCommands.confirm(schedule, backup.id().text()));
   }
 
   private String howToRelease(List<BackupId> kept) {
-    BackupKey key = schedule.metadata().key();
-    return "The number of records dropped after %s and has recovered. Retention keeps that backup until you confirm a later one: kubectl annotate --overwrite aerospikebackupschedule %s -n %s %s=ID"
-        .formatted(kept.getLast(), key.name(), key.namespace(), BackupScheduleSpec.CONFIRM);
+    return "The number of records dropped after %s and has recovered. Retention keeps that backup until you confirm a later one: %s"
+        .formatted(kept.getLast(), ScheduleCommands.confirm(schedule, "ID"));
   }
 
   private static String describe(BackupResource.Backup backup) {

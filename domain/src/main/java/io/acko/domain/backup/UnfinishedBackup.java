@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The newest backup of a schedule, while it is pending or running.
+ * The newest backup with the settings of a schedule, while it is pending or running.
  *
  * <p>A backup can be retried for hours before its phase becomes {@code Failed}. This class detects
  * earlier that the backup cannot run, so that the schedule can report the problem.
@@ -25,15 +25,13 @@ record UnfinishedBackup(BackupResource.Backup backup, Instant now) {
   /** Why a backup cannot run. */
   record Obstacle(BackupReason reason, String message) {}
 
-  /** Returns empty if the schedule has no backup, or its newest backup has ended. */
-  static Optional<UnfinishedBackup> of(
-      BackupResource.Schedule schedule, BackupObservation observed) {
+  /** Returns empty if there is no backup, or the newest backup has ended. */
+  static Optional<UnfinishedBackup> of(List<BackupResource.Backup> backups, Instant now) {
     List<BackupPhase> unfinished = List.of(BackupPhase.PENDING, BackupPhase.RUNNING);
-    return SchedulePolicy.backups(schedule, observed)
-        .filter(backup -> !backup.isCopy())
+    return backups.stream()
         .max(BackupResource.OLDEST_FIRST)
         .filter(backup -> unfinished.contains(backup.status().phase()))
-        .map(backup -> new UnfinishedBackup(backup, observed.now()));
+        .map(backup -> new UnfinishedBackup(backup, now));
   }
 
   /**

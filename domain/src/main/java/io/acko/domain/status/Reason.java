@@ -619,6 +619,16 @@ public enum Reason implements ApiEnum {
       Category.SERVICE,
       "a running server has a value that differs from the spec, for example after a manual set-config; the operator does not set it back",
       "put the running value into the spec, or set it back with asinfo -v set-config"),
+  BACKUP_UNCONFIRMED(
+      "BackupUnconfirmed",
+      Category.OTHER,
+      "the newest backup may lack records that an earlier one has, so retention deletes nothing",
+      "restore the missing records, and take a new backup",
+      new LastResort(
+              "if the data is right, confirm the backup",
+              "retention can then delete the earlier backups"), new LastResort(
+              "list a cache in spec.lifecycle.cacheNamespaces",
+              "its records are no longer protected")),
   BACKUP_FAILED(
       "BackupFailed",
       Category.OTHER,

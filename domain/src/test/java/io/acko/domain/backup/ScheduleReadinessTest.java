@@ -2,6 +2,7 @@ package io.acko.domain.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.BackupFixtures;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
@@ -19,6 +20,7 @@ import io.acko.domain.plan.Requeue;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.spec.BackupScheduleSpec;
 import io.acko.domain.spec.BackupSpec;
+import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupScheduleStatus;
 import io.acko.domain.status.BackupStatus;
 import io.acko.domain.status.Condition;
@@ -120,7 +122,35 @@ class ScheduleReadinessTest {
     assertThat(ready()).startsWith("TRUE Scheduled");
   }
 
-  /** Stores a backup of the schedule whose attempt has just started. */
+  @Test
+  void reportsAManualBackupWithItsSettingsUntilALaterOneCompletes() {
+    backup(NAME, JobProgress.State.SUCCEEDED, BackupReason.BACKED_UP, 0);
+    backup("once", JobProgress.State.WAITING, BackupReason.RETRY_PENDING, 2);
+    assertThat(ready()).startsWith("FALSE RetryPending").contains("once", NO_STORE);
+
+    backup("once", JobProgress.State.FAILED, BackupReason.BACKUP_FAILED, 10);
+    assertThat(ready()).startsWith("FALSE BackupFailed");
+
+    backup("twice", JobProgress.State.SUCCEEDED, BackupReason.BACKED_UP, 0);
+    assertThat(ready()).startsWith("TRUE Scheduled");
+  }
+
+  @Test
+  void manualBackupDoesNotHideAFailure() {
+    backup(NAME, JobProgress.State.FAILED, BackupReason.BACKUP_FAILED, 10);
+    backup("once", JobProgress.State.SUCCEEDED, BackupReason.BACKED_UP, 0);
+
+    assertThat(ready()).startsWith("FALSE BackupFailed");
+  }
+
+  @Test
+  void ignoresAManualBackupToAnotherStore() {
+    backups.add(BackupFixtures.backup("other", BackupFixtures.status(BackupPhase.FAILED, "")));
+
+    assertThat(ready()).startsWith("TRUE Scheduled");
+  }
+
+  /** Stores a backup whose attempt has just started. Its name decides whether it is manual. */
   private void backup(String name, JobProgress.State state, BackupReason reason, int failures) {
     CircuitBreaker breaker = CircuitBreaker.NEW;
     for (int i = 0; i < failures; i++) {
@@ -172,7 +202,11 @@ class ScheduleReadinessTest {
         Doc.of("{namespace: data, uid: uid-job, resourceVersion: 5, generation: 1}")
             .overlaidBy(JsonObject.of("name", name))
             .overlaidBy(JsonObject.of("creationTimestamp", created.toString()))
-            .with("labels", JsonObject.of(BackupScheduleSpec.LABEL, "nightly"));
+            .with(
+                "labels",
+                name.startsWith("nightly")
+                    ? JsonObject.of(BackupScheduleSpec.LABEL, "nightly")
+                    : JsonObject.EMPTY);
     return BackupMetadata.read(kind, JsonObject.of("metadata", metadata));
   }
 }

@@ -12,6 +12,10 @@ import java.util.stream.Stream;
 /** Validates the server image of a cluster, a template or template overrides. */
 final class ImageRules {
   private static final ServerVersion OLDEST = new ServerVersion(8, 0, 0);
+
+  /** The newest minor version on which the end-to-end tests have passed. */
+  private static final ServerVersion NEWEST_TESTED = ServerVersion.parse("8.1").orElseThrow();
+
   private static final String IMAGE = "spec.image";
 
   static final List<ValidationRule> ALL =
@@ -52,6 +56,15 @@ final class ImageRules {
                   "'{}' is older than Aerospike 8.0, the oldest supported version",
                   "use 8.0 or later, such as aerospike:ce-8.1.2.5",
                   references(text -> ServerVersion.ofImage(text).compareTo(OLDEST) < 0))
+              .forClustersAndTemplates(),
+          ValidationRule.warning(
+                  "image-untested",
+                  IMAGE,
+                  "'{}' is newer than Aerospike "
+                      + NEWEST_TESTED.text()
+                      + ", the newest version with which this operator has been tested",
+                  "try it on a test cluster first, or use a tested version, such as aerospike:ce-8.1.2.5",
+                  references(ImageRules::isUntested))
               .forClustersAndTemplates(),
           ValidationRule.warning(
                   "image-newer-than-known",
@@ -107,6 +120,12 @@ final class ImageRules {
     ImageReference image = ImageReference.of(text);
     boolean pinned = image.hasDigest() || (image.tag().isPresent() && !image.isLatest());
     return pinned && ServerVersion.inImage(text).isEmpty();
+  }
+
+  private static boolean isUntested(String text) {
+    return ServerVersion.inImage(text)
+        .filter(version -> version.earliest().compareTo(NEWEST_TESTED) > 0)
+        .isPresent();
   }
 
   private static Stream<RuleMatch> missing(ValidationInput input) {

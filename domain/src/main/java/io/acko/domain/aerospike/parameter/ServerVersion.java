@@ -97,7 +97,7 @@ public record ServerVersion(int major, int minor, int patch, int build)
   }
 
   /** Returns the oldest version that matches this version. For example, 8.1 gives 8.1.0.0. */
-  ServerVersion earliest() {
+  public ServerVersion earliest() {
     return new ServerVersion(orZero(major), orZero(minor), orZero(patch), orZero(build));
   }
 

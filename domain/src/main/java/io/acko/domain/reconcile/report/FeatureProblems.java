@@ -16,19 +16,26 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.topology.AccessAddressResolver;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.status.BackupPhase;
+import io.acko.domain.status.BackupState;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
+import io.acko.domain.status.UnconfirmedBackup;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import io.acko.domain.failure.LastResort;
 
 /**
  * Finds the problems of optional features: monitoring, network policy, access addresses and
  * backups.
  */
 final class FeatureProblems {
+  private static final LastResort FOR_A_CACHE = new LastResort(
+          "if the Aerospike namespace is a cache, add it to spec.lifecycle.cacheNamespaces and take a new backup",
+          "the operator no longer protects the records of that namespace");
+
   private FeatureProblems() {}
 
   static List<Problem> of(StatusInput input) {
@@ -51,6 +58,7 @@ final class FeatureProblems {
         .filter(pod -> pod.network().needsAdvertisedAddresses())
         .forEach(pod -> addresses(observed, pod, input.now()).ifPresent(all::add));
     backup(observed).ifPresent(all::add);
+    unconfirmedBackup(observed).ifPresent(all::add);
     return all;
   }
 
@@ -159,10 +167,12 @@ final class FeatureProblems {
                     || backup.status().phase() == BackupPhase.FAILED)
         .max(BackupResource.OLDEST_FIRST)
         .filter(backup -> backup.status().phase() != BackupPhase.COMPLETED)
-        .map(backup -> backupFailure(backup.metadata().name(), backup.attempts().breaker()));
+        .map(FeatureProblems::backupFailure);
   }
 
-  private static Problem backupFailure(String name, CircuitBreaker breaker) {
+  private static Problem backupFailure(BackupResource.Backup backup) {
+    String name = backup.metadata().name();
+    CircuitBreaker breaker = backup.attempts().breaker();
     Optional<FailureReason> reason = RemediationHints.lastReason(breaker);
     // The reason goes first, because a tool's error can be long and names its cause only at the
     // end.
@@ -172,7 +182,38 @@ final class FeatureProblems {
         name,
         "AerospikeBackup " + name + " has failed: " + cause + breaker.message(),
         Advice.of(
-            reason.map(FailureReason::advice).orElse("fix the cause in the message")
+            reason.map(one -> StoreAdvice.of(one, backup.spec().destination())).orElse("fix the cause in the message")
                 + ", then back up again"));
   }
+
+  /**
+   * Returns a problem while a schedule has found that the newest backup may lack records. A
+   * suspended schedule does not count, because it neither reads the store nor applies a
+   * confirmation, so its finding could never end.
+   */
+  private static Optional<Problem> unconfirmedBackup(ObservedCluster observed) {
+    return observed.kubernetes().backups().stream()
+        .filter(BackupResource.Schedule.class::isInstance)
+        .map(BackupResource.Schedule.class::cast)
+        .filter(schedule -> !schedule.metadata().deleting() && !schedule.spec().suspend())
+        .sorted(BackupResource.OLDEST_FIRST)
+        .flatMap(
+            schedule ->
+                schedule
+                    .status()
+                    .unconfirmed()
+                    .map(one -> unconfirmedBackup(schedule, one))
+                    .stream())
+        .findFirst();
+  }
+
+  private static Problem unconfirmedBackup(
+      BackupResource.Schedule schedule, UnconfirmedBackup backup) {
+    return new Problem(Reason.BACKUP_UNCONFIRMED, backup.id().text(), backup.describe(), adviceFor(schedule, backup)); }
+
+private static Advice adviceFor(BackupResource.Schedule schedule, UnconfirmedBackup backup) {
+if (backup.state().isUnreadable()) { return Advice.of("take a new backup, and then confirm that backup"); }
+Advice advice = Advice.of("if records are missing by accident, restore them before you take a new backup", ScheduleCommands.restore(schedule))
+.or(new LastResort("if the data is right, for example after an intended deletion, confirm the backup", ScheduleCommands.confirm(schedule, backup.id().text()), "retention can then delete the earlier backups, which may be the only ones with the missing records"));
+return backup.state() == BackupState.RECORDS_DROPPED ? advice.or(FOR_A_CACHE) : advice; }
 }

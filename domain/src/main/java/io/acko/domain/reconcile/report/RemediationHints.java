@@ -5,6 +5,7 @@ import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.ClusterKey;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -50,9 +51,9 @@ public final class RemediationHints {
     return sentence(reason.clusterAdvice().text());
   }
 
-  /** Returns {@link FailureReason#advice} as a sentence. */
-  public static String forReason(FailureReason reason) {
-    return sentence(reason.advice());
+  /** Returns the advice for a failed Job that uses this backup store, as a sentence. */
+  public static String forJob(FailureReason reason, Optional<BackupDestination> store) {
+    return sentence(StoreAdvice.of(reason, store));
   }
 
   /** Returns the command that forces a reconcile. */

@@ -273,13 +273,15 @@ public final class PlanCommand extends CliCommand {
     }
     List<String> unknownSettings = unknownSettings(cluster);
     PlanPrinter plan = printer.apply(preview);
+    plan.printVerdict(writer());
+    printFindings(cluster.validateWithTemplate(before), writer());
     plan.printChange(writer());
     // Skip the simulation if the capacity forecast predicts a wait. The simulated cluster lacks the
     // real records, so it would complete the rollout.
     boolean showsRollout = !noSimulation && preview.forecast().waits().isEmpty();
     if (showsRollout && !unknownSettings.isEmpty()) {
       skipSimulation(
-          "the simulated server does not know %s. Only the real server can show whether it accepts that, and the verdict below assumes that it does"
+          "the simulated server does not know %s. Only the real server can show whether it accepts that, and the verdict assumes that it does"
               .formatted(String.join(", ", unknownSettings)));
     } else if (showsRollout && before.isPresent() && cluster.requestsResync()) {
       skipSimulation("it cannot resync a template. The plan and the verdict include the resync");
@@ -326,23 +328,28 @@ public final class PlanCommand extends CliCommand {
   }
 
   /**
-   * Validates a cluster and its template, and prints the findings. Returns false if one is an
-   * error.
+   * Validates a cluster and its template, and returns false if a finding is an error. The warnings
+   * of a plan in text form are not printed here, because they follow its verdict.
    */
   private boolean isAllowed(InputCluster cluster, Optional<JsonObject> before) {
     List<ValidationResult> validated = cluster.validateWithTemplate(before);
     results.addValidated(validated);
     boolean rejected = validated.stream().anyMatch(result -> result.errors() > 0);
+    if (rejected) {
+      errors().line(cluster.key() + " would be rejected:");
+      results.addError(cluster.key(), "would be rejected; the findings are in the field objects");
+    }
+    if (rejected || output.isJson()) {
+      printFindings(validated, errors());
+    }
+    return !rejected;
+  }
+
+  private static void printFindings(List<ValidationResult> validated, TextWriter writer) {
     if (validated.stream().anyMatch(result -> !result.problems().isEmpty())) {
-      TextWriter writer = rejected || output.isJson() ? errors() : writer();
-      if (rejected) {
-        writer.line(cluster.key() + " would be rejected:");
-        results.addError(cluster.key(), "would be rejected; the findings are in the field objects");
-      }
       new ValidationPrinter(validated, List.of()).print(writer);
       writer.blank();
     }
-    return !rejected;
   }
 
   private List<InputCluster> read(String file, String namespace) {

@@ -6,8 +6,8 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.status.BackupPhase;
+import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
-import io.acko.domain.status.LastBackup;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,9 +33,18 @@ public final class BackupPrinter {
    * Describes the last backup. Its age counts from its start, because later writes may be missing
    * from the backup.
    */
-  static String last(LastBackup backup, Instant now) {
-    return "%s, started %s, at %s"
-        .formatted(backup.name(), RelativeTime.of(backup.startTime(), now), backup.location());
+  static String last(ClusterStatus status, Instant now) {
+    return status
+        .lastBackup()
+        .map(
+            backup ->
+                "%s%s, started %s, at %s"
+                    .formatted(
+                        backup.name(),
+                        backup.isUnconfirmed(status) ? " (UNCONFIRMED: it may lack records)" : "",
+                        RelativeTime.of(backup.startTime(), now),
+                        backup.location()))
+        .orElse("none completed");
   }
 
   /**

@@ -188,7 +188,6 @@ final class ForecastPrinter {
     if (has(ChangeRisk.Type.DELETED_RECORDS)) {
       clauses.add("deleted records could return");
     }
-    writer.blank();
     writer.item("verdict: ", String.join("; ", clauses));
     writer.flush();
   }

@@ -53,10 +53,17 @@ public final class PlanPrinter {
     this.now = now;
   }
 
-  /** Prints the steps and the conclusion. */
+  /** Prints the verdict, the steps and the conclusion. */
   public void print(TextWriter writer) {
+    printVerdict(writer);
     printChange(writer);
     printConclusion(writer);
+  }
+
+  /** Prints the verdict, which comes first because the details can fill several screens. */
+  public void printVerdict(TextWriter writer) {
+    new ForecastPrinter(preview).printVerdict(writer);
+    writer.blank();
   }
 
   /** Prints what the operator would do. */
@@ -77,7 +84,7 @@ public final class PlanPrinter {
     new PodImpactPrinter(preview).print(writer);
   }
 
-  /** Prints the forecast, the risks and the waits, and the verdict last. */
+  /** Prints the forecast, the risks and the waits. */
   public void printConclusion(TextWriter writer) {
     ForecastPrinter forecast = new ForecastPrinter(preview);
     forecast.printHolds(writer);
@@ -85,7 +92,8 @@ public final class PlanPrinter {
     risks(writer);
     forecast.printWaits(writer);
     lastBackup(writer);
-    forecast.printVerdict(writer);
+    writer.blank();
+    writer.flush();
   }
 
   /**
@@ -100,14 +108,7 @@ public final class PlanPrinter {
       writer.blank();
       writer.item(
           "last backup  ",
-          preview
-              .observed()
-              .get()
-              .resource()
-              .status()
-              .lastBackup()
-              .map(last -> BackupPrinter.last(last, now.get()))
-              .orElse("none completed"));
+          BackupPrinter.last(preview.observed().get().resource().status(), now.get()));
       writer.item(
           "  → ",
           "to take one now (without a schedule, add --to URL): acko backup %s -n %s --wait"

@@ -81,10 +81,7 @@ public final class StatusPrinter {
         .forEach((name, one) -> entry(out, "namespace", name + ": " + one.summary()));
     status.faultTolerance().ifPresent(one -> entry(out, "replicas", one.summary()));
     if (hasStatus()) {
-      entry(
-          out,
-          "backup",
-          status.lastBackup().map(last -> BackupPrinter.last(last, now)).orElse("none completed"));
+      entry(out, "backup", BackupPrinter.last(status, now));
     }
     status.templateSnapshot().ifPresent(snapshot -> entry(out, "template", template(snapshot)));
     status.operatorState().operation().ifPresent(run -> entry(out, "operation", operation(run)));

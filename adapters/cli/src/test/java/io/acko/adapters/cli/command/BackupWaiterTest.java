@@ -1,19 +1,36 @@
 package io.acko.adapters.cli.command;
 
+import static io.acko.domain.failure.FailureReason.BUCKET_NOT_FOUND;
+import static io.acko.domain.failure.FailureReason.STORE_ACCESS_DENIED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.cli.command.ResourceWatcher.Result;
+import io.acko.adapters.crd.mapping.BackupMapping;
+import io.acko.domain.breaker.BreakerClosedState;
+import io.acko.domain.breaker.CircuitBreaker;
+import io.acko.domain.breaker.ReconcileInputHash;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.BackupMetadata;
+import io.acko.domain.observation.BackupResource;
 import io.acko.domain.spec.BackupKey;
 import io.acko.domain.spec.BackupKind;
+import io.acko.domain.spec.BackupSpec;
+import io.acko.domain.status.BackupPhase;
+import io.acko.domain.status.BackupStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.JobAttempts;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class BackupWaiterTest {
@@ -46,6 +63,27 @@ class BackupWaiterTest {
   }
 
   @Test
+  void printsTheErrorOfRetriesOncePerReason() {
+    var _ =
+        await(
+            retry("Pending", "RetryPending", "denied, request 1", 1, STORE_ACCESS_DENIED),
+            retry("Pending", "RetryPending", "denied, request 1", 1, STORE_ACCESS_DENIED),
+            retry("Pending", "WaitingForJob", "denied, request 1", 1, STORE_ACCESS_DENIED),
+            retry("Running", "JobRunning", "step 1; denied", 1, STORE_ACCESS_DENIED),
+            retry("Running", "JobRunning", "step 2; denied", 1, STORE_ACCESS_DENIED),
+            retry("Pending", "RetryPending", "denied, request 2", 2, STORE_ACCESS_DENIED),
+            retry(
+                "Pending", "RetryPending", "no bucket", 3, STORE_ACCESS_DENIED, BUCKET_NOT_FOUND));
+
+    assertThat(out.toString().lines())
+        .containsExactly(
+            "+0:00  Pending  RetryPending: denied, request 1",
+            "+0:03  Running  attempt 2 is running",
+            "+0:05  Pending  attempt 2 has failed, and the operator will retry",
+            "+0:06  Pending  RetryPending: no bucket");
+  }
+
+  @Test
   void timeoutNamesTheStateAndHowToCancel() {
     Result result = await(RUNNING);
 
@@ -71,5 +109,35 @@ class BackupWaiterTest {
     return JsonObject.of(
         "status",
         JsonObject.build().put("phase", phase).put("conditions", JsonArray.of(ready)).build());
+  }
+
+  private static JsonObject retry(
+      String phase, String reason, String message, int failures, FailureReason... reasons) {
+    CircuitBreaker breaker =
+        new CircuitBreaker(
+            BreakerClosedState.after(failures, Optional.empty(), Set.of(reasons), message),
+            ReconcileInputHash.NONE,
+            0);
+    Condition ready =
+        new Condition(
+            ConditionType.READY, Condition.Status.FALSE, reason, message, 1, Instant.EPOCH);
+    BackupStatus status =
+        new BackupStatus(
+            BackupPhase.of(phase),
+            1,
+            List.of(ready),
+            new JobAttempts(failures, Optional.empty(), breaker),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            /* awaitsFormerJob= */ false);
+    return JsonObject.of(
+        "status",
+        BackupMapping.writeStatus(
+            new BackupResource.Backup(
+                BackupMetadata.read(BackupKind.BACKUP, JsonObject.EMPTY),
+                BackupSpec.read(JsonObject.EMPTY),
+                status)));
   }
 }

@@ -90,9 +90,9 @@ class PlanAgreementTest {
 
     assertThat(printed(preview).replaceAll("\\s+", " "))
         .containsSubsequence(
+            "verdict: would proceed;",
             "one running copy, only in memory",
-            "would not fit, so it is not made",
-            "verdict: would proceed;")
+            "would not fit, so it is not made")
         .contains("not made) namespace test would use 60% of its storage")
         .doesNotContain("! namespace test would", "maxMigrationHold", "writes stop");
     assertThat(json.objects("forecast").flatMap(step -> step.objects("limits")))
@@ -117,7 +117,7 @@ class PlanAgreementTest {
 
     assertThat(printed(preview).replaceAll("\\s+", " "))
         .containsSubsequence(
-            "not back after 5m", "and writes stop", "verdict:", "away for more than 5m");
+            "verdict:", "away for more than 5m", "not back after 5m", "and writes stop");
     assertThat(document.toJson().objects("clusters").flatMap(one -> one.objects("holds")))
         .extracting(hold -> hold.get("deadlineSeconds"))
         .containsOnly(Optional.of(JsonValue.of(300)));
@@ -198,12 +198,9 @@ class PlanAgreementTest {
     document.add(preview);
 
     assertThat(printed(preview))
+        .startsWith("verdict: WOULD WAIT")
         .containsSubsequence(
-            "without demo-0-3",
-            "stop-writes-used-pct is 70",
-            "without demo-0-2",
-            "!",
-            "verdict: WOULD WAIT");
+            "without demo-0-3", "stop-writes-used-pct is 70", "without demo-0-2", "!");
     assertThat(document.toJson().objects("clusters").flatMap(one -> one.objects("forecast")))
         .extracting(step -> step.objects("limits").anyMatch(limit -> limit.isTrue("reached")))
         .containsExactly(false, true);

@@ -44,7 +44,8 @@ public final class BackupMapping {
         });
   }
 
-  private static BackupStatus readStatus(JsonObject status) {
+  /** Reads the {@code status} of a backup or restore. */
+  public static BackupStatus readStatus(JsonObject status) {
     return LenientReader.read(AerospikeBackupStatus.class, status).toDomain();
   }
 }

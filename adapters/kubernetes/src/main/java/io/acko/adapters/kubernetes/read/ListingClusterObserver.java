@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * retried.
  */
 public final class ListingClusterObserver implements ClusterObserver {
-  /** Schedules are left out, because the reconcile of a cluster does not depend on them. */
+  /** Schedules are left out, because no write of a plan depends on them. */
   private static final List<BackupKind> BACKUP_KINDS =
       List.of(BackupKind.BACKUP, BackupKind.RESTORE);
 

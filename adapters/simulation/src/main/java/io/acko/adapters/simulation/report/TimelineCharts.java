@@ -76,6 +76,7 @@ final class TimelineCharts {
             "available Aerospike nodes, of " + max(ClusterSample::desired),
             "tall",
             steps("desired", ClusterSample::desired, nodes),
+            joined(nodes),
             steps("serving", ClusterSample::available, nodes)));
     charts.add(
         areaChart(
@@ -205,6 +206,21 @@ final class TimelineCharts {
               y((double) value.applyAsLong(sample), (double) Math.max(1, top))));
     }
     return area(cssClass, steps);
+  }
+
+  /**
+   * The area under the number of desired Aerospike nodes that have served before. Where this area
+   * is not covered by the available nodes, a node is down. A node that a scale-up has not added yet
+   * is not part of it, because no client misses that node.
+   */
+  private Area joined(long top) {
+    List<Point> steps = new ArrayList<>();
+    int joined = 0;
+    for (ClusterSample sample : samples.samples()) {
+      joined = Math.min(sample.desired(), Math.max(joined, sample.available()));
+      steps.add(new Point(axis.x(sample.at()), y(joined, (double) Math.max(1, top))));
+    }
+    return area("joined", steps);
   }
 
   private static Area histogram(String cssClass, double[] values, double top) {

@@ -16,6 +16,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.BackupKind;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.Headline;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
@@ -482,6 +483,52 @@ class BackupScenarioTest {
     cluster.advance(Duration.ofMinutes(2));
 
     assertThat(fixture.ready(schedule)).containsPattern("confirm-backup=[0-9TZ]+-manual-");
+  }
+
+  @Test
+  @Tag("full")
+  void dropInRecordsLeadsTheStatusUntilItIsConfirmed() {
+    BackupFixture fixture = withRecords();
+    ObjectKey schedule = fixture.schedule();
+    cluster.await(() -> !fixture.store.complete().isEmpty());
+    fixture.deleteRecords();
+    fixture.awaitReason(schedule, "BackupUnconfirmed");
+    cluster.advance(Duration.ofSeconds(10));
+
+    Headline headline = Headline.of(cluster.status());
+    String id = headline.shown().getFirst().subject();
+    assertThat(headline.state()).isEqualTo(Headline.State.DEGRADED);
+    assertThat(headline.text()).contains("fewer records", "--existing-records Keep");
+    assertThat(Headline.lastResorts(cluster.status()).getFirst().text())
+        .endsWith("confirm-backup=" + id);
+    assertThat(cluster.status().lastBackup().orElseThrow().isUnconfirmed(cluster.status()))
+        .isTrue();
+
+    fixture.patch(
+        schedule,
+        "{\"metadata\":{\"annotations\":{\"acko.io/confirm-backup\":\"%s\"}}}".formatted(id));
+    cluster.advance(Duration.ofMinutes(2));
+
+    assertThat(Headline.of(cluster.status()).state()).isEqualTo(Headline.State.HEALTHY);
+    assertThat(cluster.status().lastBackup().orElseThrow().isUnconfirmed(cluster.status()))
+        .isFalse();
+  }
+
+  @Test
+  @Tag("full")
+  void retryNamesItsLimitAndAdviceForTheKindOfStore() {
+    BackupFixture fixture = withRecords();
+    fixture.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));
+    ObjectKey backup = fixture.backup("one");
+    ObjectKey restore = fixture.restoreNewest("two");
+
+    for (ObjectKey key : List.of(backup, restore)) {
+      fixture.awaitRetry(key, "StoreAccessDenied");
+      assertThat(fixture.ready(key))
+          .contains("the bucket", "10 attempts in a row", "about 9m")
+          .doesNotContain("volume");
+    }
+    assertThat(fixture.ready(restore)).endsWith("for an hour");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.scenario.Scenario;
 import io.acko.adapters.simulation.scenario.demo.DemoScenario;
+import io.acko.adapters.simulation.scenario.timeline.ClusterSample;
 import io.acko.adapters.simulation.scenario.timeline.ClusterTimeline;
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import io.acko.adapters.simulation.scenario.timeline.RunRecording;
@@ -72,6 +73,34 @@ class SimulationReportTest {
                     .isEqualTo(podTimeline.intervals().size()));
     assertThat(picture(document, "breaker")).isNotNull();
     assertThat(picture(document, "phase")).isNotNull();
+  }
+
+  @Test
+  void nodeIsDownOnlyIfItHasServedBefore() {
+    assertThat(showsDownNode(3, 3, 3, 4)).as("a scale-up that is delayed").isFalse();
+    assertThat(showsDownNode(3, 3, 2, 4)).as("a failure during the scale-up").isTrue();
+  }
+
+  /** The desired size is 3 in the first sample, and 4 in the others. */
+  private static boolean showsDownNode(int... available) {
+    List<ClusterSample> samples = new ArrayList<>();
+    for (int i = 0; i < available.length; i++) {
+      samples.add(
+          new ClusterSample(Duration.ofSeconds(i), i == 0 ? 3 : 4, available[i], 0, 0, 0, 0));
+    }
+    ClusterTimeline chart = new ClusterTimeline(List.of(), samples, List.of(), List.of());
+    List<TimelineCharts.Area> areas =
+        new TimelineCharts(new RunRecording("", 1, RECORDING.timeline(), chart, List.of()))
+            .charts().stream()
+                .filter(one -> one.label().startsWith("available"))
+                .findFirst()
+                .orElseThrow()
+                .areas();
+
+    assertThat(areas)
+        .extracting(TimelineCharts.Area::cssClass)
+        .containsExactly("desired", "joined", "serving");
+    return !areas.get(1).points().equals(areas.get(2).points());
   }
 
   @Test

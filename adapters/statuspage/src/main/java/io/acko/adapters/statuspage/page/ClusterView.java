@@ -261,7 +261,11 @@ final class ClusterView {
             .lastBackup()
             .map(
                 last ->
-                    "last backup " + RelativeTime.of(last.startTime(), now) + ", " + last.name())
+                    "last backup "
+                        + RelativeTime.of(last.startTime(), now)
+                        + ", "
+                        + last.name()
+                        + (last.isUnconfirmed(status) ? " (unconfirmed)" : ""))
             .orElse("no backup"));
     status.faultTolerance().ifPresent(one -> parts.add(one.summary()));
     parts.add(
