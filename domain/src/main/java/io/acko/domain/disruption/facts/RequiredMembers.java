@@ -4,15 +4,14 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ObjectKind;
-import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.InheritedPvcs;
 import io.acko.domain.state.storage.ReplicatedStorage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -102,7 +101,7 @@ public record RequiredMembers(List<String> pods, int count) {
         Stream.of(
                 observed.names().pods(context.spec()),
                 context.topology().pods(),
-                inheritedPods(context))
+                InheritedPvcs.of(observed).pods())
             .flatMap(List::stream)
             .distinct()
             .filter(pod -> ClusterPvcs.hasCurrentVolume(observed, pod))
@@ -126,22 +125,6 @@ public record RequiredMembers(List<String> pods, int count) {
     // show which one, so all pods are required until the new cluster has recorded its own members.
     boolean isRecreated = context.topology().statefulSets().isEmpty();
     return isRecreated ? among(podsWithVolume, podsWithVolume.size()) : Optional.empty();
-  }
-
-  /**
-   * Returns the pods that a recreated cluster is about to start. There may be more of them than
-   * {@code spec.size}.
-   */
-  private static List<String> inheritedPods(SafetyContext context) {
-    ObservedCluster observed = context.observed();
-    return context.spec().racks().stream()
-        .map(Rack::id)
-        .filter(rack -> context.topology().forRack(rack).isEmpty())
-        .flatMap(
-            rack ->
-                IntStream.range(0, ClusterPvcs.inheritedReplicas(observed, rack))
-                    .mapToObj(ordinal -> observed.names().pod(rack, ordinal)))
-        .toList();
   }
 
   /** Reads the requirement from the data of a ConfigMap. */

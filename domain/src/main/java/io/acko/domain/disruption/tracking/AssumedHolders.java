@@ -11,6 +11,7 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.InheritedPvcs;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -59,12 +60,13 @@ final class AssumedHolders {
   }
 
   /**
-   * Returns the pods whose PVCs are older than their StatefulSet; empty if there are none. Those
-   * PVCs may be blank, so the result matters only once a cluster serves records without these pods.
+   * Returns the pods whose PVCs are older than their StatefulSet, which may not exist yet; empty if
+   * there are none. Those PVCs may be blank, so the result matters only once a cluster serves
+   * records without these pods.
    */
   static Optional<StableClusterSnapshot> onOlderPvcs(SafetyContext context) {
     ObservedCluster observed = context.observed();
-    List<String> pods = new ArrayList<>();
+    List<String> pods = new ArrayList<>(InheritedPvcs.of(observed).pods());
     for (RackStatefulSet set : context.topology().statefulSets()) {
       set.pods().stream()
           .filter(

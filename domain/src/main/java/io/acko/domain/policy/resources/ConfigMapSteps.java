@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import io.acko.domain.state.storage.InheritedPvcs;
 
 /** Plans the writes of the racks' ConfigMaps. */
 final class ConfigMapSteps {
@@ -56,7 +57,8 @@ final class ConfigMapSteps {
             ? JsonObject.EMPTY
             : JsonObject.of(StartupFiles.MIGRATION_HOLD, ObservedPod.holdText(deadline));
     List<WriteStep> steps = new ArrayList<>();
-    List<Rack> racks = RemovedRacks.withDesired(context.observed());
+    List<Rack> racks = new ArrayList<>(RemovedRacks.withDesired(context.observed()));
+    InheritedPvcs.of(context.observed()).unlistedRack().ifPresent(racks::add);
     for (Rack rack : racks) {
       Optional<CopiedRack> copied = CopiedRack.of(context.observed(), rack.id());
       // Pods that were copied from another Kubernetes namespace may still have annotations with the

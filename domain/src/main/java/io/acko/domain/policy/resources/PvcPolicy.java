@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import io.acko.domain.state.storage.InheritedPvcs;
 
 /**
  * Manages the PVCs of the database pods, and keeps their labels and sizes up to date.
@@ -205,6 +206,7 @@ public final class PvcPolicy implements ReconcilePolicy {
     Optional<RackStatefulSet> set = topology.forRack(pvc.rack());
     return set.map(one -> one.isObserved() && pvc.ordinal() >= one.retainedReplicas())
             .orElseGet(() -> spec.rack(pvc.rack()).isEmpty())
+        && !InheritedPvcs.of(context.observed()).isUnlistedRack(pvc.rack())
         && !RecordHolders.mayBeCurrent(context.safety(), pvc);
   }
 

@@ -28,6 +28,7 @@ import io.acko.domain.status.DisruptionState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import io.acko.domain.state.storage.InheritedPvcs;
 
 /**
  * Manages the StatefulSet of each rack and scales it up. The update strategy is {@code OnDelete},
@@ -38,7 +39,8 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    if (mustNotAddPods(context)) {
+    InheritedPvcs inherited = InheritedPvcs.of(context.observed());
+    if (mustNotAddPods(context) || inherited.awaitsConfigMaps()) {
       return new PolicyResult.InSync();
     }
     List<WriteStep> steps = new ArrayList<>();
@@ -48,6 +50,10 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
     for (int i = 0; i < racks.size(); i++) {
       steps.addAll(context.apply(statefulSet(context, racks.get(i), replicas.get(i))));
     }
+    inherited
+        .unlistedRack()
+        .map(rack -> statefulSet(context, rack, inherited.replicas(rack.id())))
+        .ifPresent(set -> steps.addAll(context.apply(set)));
     for (Rack removedRack : RemovedRacks.of(context.observed())) {
       steps.addAll(removedRack(context, removedRack));
     }

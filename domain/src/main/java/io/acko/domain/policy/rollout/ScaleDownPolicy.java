@@ -10,6 +10,7 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.InheritedPvcs;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
@@ -140,6 +141,7 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
     return context.resource().manages(object)
         && rack.isPresent()
         && context.spec().rack(rack.get()).isEmpty()
-        && topology.forRack(rack.get()).isEmpty();
+        && topology.forRack(rack.get()).isEmpty()
+        && !InheritedPvcs.of(context.observed()).isUnlistedRack(rack.get());
   }
 }

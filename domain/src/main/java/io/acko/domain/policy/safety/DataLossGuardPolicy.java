@@ -4,24 +4,32 @@ import io.acko.domain.api.Provisional;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.RecordHolders;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.TemplateResolution;
+import io.acko.domain.plan.WaitReason;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.storage.InheritedPvcs;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.storage.RevertedStorage;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RemovedMembers;
+import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import io.acko.domain.failure.Advice;
 
 /**
  * Blocks a spec that would lose data in one of these ways:
@@ -30,6 +38,7 @@ import java.util.stream.Stream;
  *   <li>It removes an Aerospike namespace that has records.
  *   <li>It moves the storage of a namespace that has only one replica.
  *   <li>It reverts an edit that added or enlarged data files, although a pod may already use them.
+ *   <li>It creates a cluster again without a rack or the volumes that hold its records.
  * </ul>
  *
  * <p>The spec must be blocked before it reaches a ConfigMap. The safety checks of a restart are not
@@ -51,7 +60,36 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
     return unlessOverridden(context, dropped(context), DROPPED)
         .or(() -> unlessOverridden(context, movedWithOneReplica(context), ONLY_REPLICA_MOVED))
         .or(() -> reverted(context))
+        .or(() -> unusedPvcs(context))
         .orElseGet(PolicyResult.InSync::new);
+  }
+
+  /**
+   * Blocks a recreated cluster that would serve without the records on some of its old PVCs.
+   * Consent does not end this wait, because the PVCs would remain and look current to the next
+   * cluster.
+   */
+  private static Optional<PolicyResult> unusedPvcs(ReconcileContext context) {
+    List<Pvc> unused = InheritedPvcs.of(context.observed()).unused();
+    if (unused.isEmpty()) {
+      return Optional.empty();
+    }
+    String names =
+        unused.stream().map(pvc -> pvc.object().ref().name()).collect(Collectors.joining(", "));
+    String racks =
+        unused.stream()
+            .map(Pvc::rack)
+            .distinct()
+            .sorted()
+            .map(id -> id == Rack.IMPLICIT.id() ? "rack 0 (no spec.rackConfig)" : "rack " + id)
+            .collect(Collectors.joining(", "));
+    String message =
+        "The spec is not applied: no pod would use the PVCs %s, which may hold the only copy of some records"
+            .formatted(names);
+    Advice advice = Advice.of("put %s back into the spec with the former storage settings, and remove racks only when the cluster is Ready"
+                .formatted(racks)).or(new LastResort("delete the PVCs " + names, LastResort.LOSES_ONLY_COPIES));
+Problem problem = new Problem(Reason.SPEC_WOULD_LOSE_DATA, "", message, advice);
+    return Optional.of(new PolicyResult.Wait(new WaitReason(problem, Optional.empty())));
   }
 
   /**

@@ -8,6 +8,7 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.InheritedPvcs;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.HibernationProgress;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -103,7 +104,7 @@ public final class ScaleUpCalculator {
     DisruptionState history = observed.storedState().disruption();
     return history.lastStable().or(history::holders).isPresent()
         ? history.replicasOf(set)
-        : ClusterPvcs.inheritedReplicas(observed, rack);
+        : InheritedPvcs.of(observed).replicas(rack);
   }
 
   /**
@@ -175,6 +176,8 @@ public final class ScaleUpCalculator {
     Set<String> pods = new TreeSet<>();
     topology.statefulSets().forEach(set -> pods.addAll(set.retainedPods()));
     observed.pods().forEach(pod -> pods.add(pod.name()));
+    InheritedPvcs inherited = InheritedPvcs.of(observed);
+    inherited.unlistedRack().map(Rack::id).ifPresent(rack -> pods.addAll(inherited.pods(rack)));
     state.journal().active().stream()
         .filter(Disruption::isScaleDown)
         .forEach(entry -> pods.addAll(entry.pods().keySet()));

@@ -14,6 +14,7 @@ import io.acko.domain.spec.Uid;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.spec.VolumeInitMethod;
 import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.InheritedPvcs;
 import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.storage.VolumeInitState;
 import io.acko.domain.state.topology.RackTopology;
@@ -43,9 +44,7 @@ public final class StalePvcCheck {
     // A recreated cluster must get all its former pods at once. If its StatefulSet were created
     // with fewer pods, the PVCs of the others would count as stale. Kubernetes itself delays a pod
     // whose PVC is being deleted.
-    boolean isInherited =
-        RackTopology.of(observed).forRack(rack.id()).isEmpty()
-            && ordinal < ClusterPvcs.inheritedReplicas(observed, rack.id());
+    boolean isInherited = ordinal < InheritedPvcs.of(observed).replicas(rack.id());
     return resource.spec().storageOf(rack).pvcVolumes().stream()
         .flatMap(
             volume ->

@@ -4,14 +4,12 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.state.topology.RackTopology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * The PVCs of a cluster: those labelled with its UID, and those whose full name matches one of its
@@ -78,28 +76,11 @@ public record ClusterPvcs(List<Pvc> all) {
     return observed
         .objects(ObjectKind.PERSISTENT_VOLUME_CLAIM)
         .filter(pvc -> pvc.ref().name().endsWith("-" + pod))
-        .anyMatch(pvc -> !Pvc.isUnbound(pvc) && !pvc.terminating() && !isMarkedStale(pvc));
+        .anyMatch(ClusterPvcs::mayHaveCurrentData);
   }
 
-  /**
-   * Returns how many pods a rack had before the cluster was deleted and created again, according to
-   * the PVCs that were left behind.
-   *
-   * <p>The new cluster may have a smaller size. Some records are then only on the PVCs of the
-   * surplus pods, so those pods start too, and an ordinary scale-down removes them.
-   *
-   * @return 0 if the cluster has run already. Also 0 for the PVCs of the Go operator, which does
-   *     not mark the PVCs of removed pods as stale
-   */
-  public static int inheritedReplicas(ObservedCluster observed, int rack) {
-    if (observed.status().appliedSpec().isPresent()
-        || !observed.names().defaults().protectsStoredRecords()) {
-      return 0;
-    }
-    return IntStream.rangeClosed(1, ClusterSpec.MAX_SIZE)
-        .filter(count -> hasCurrentVolume(observed, observed.names().pod(rack, count - 1)))
-        .max()
-        .orElse(0);
+  static boolean mayHaveCurrentData(ObservedObject pvc) {
+    return !Pvc.isUnbound(pvc) && !pvc.terminating() && !isMarkedStale(pvc);
   }
 
   /** Recognizes a PVC that is labelled with this cluster's UID, its rack and its volume. */

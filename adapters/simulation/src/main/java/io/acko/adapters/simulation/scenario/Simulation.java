@@ -128,6 +128,7 @@ public final class Simulation implements OperatorListener {
     runWorkload(load);
     if (!onlyEdits) {
       user.deleteStalePvcs();
+      user.restoreRacks();
       user.decideScaleDowns(load::hasLostWrites);
     }
     stopFaults();

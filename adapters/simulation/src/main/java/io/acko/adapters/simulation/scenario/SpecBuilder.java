@@ -6,6 +6,7 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,6 +108,18 @@ public final class SpecBuilder {
 
   public int racks() {
     return racks;
+  }
+
+  /** Makes the spec list a rack with this ID, which must be at least 1. */
+  void addRack(int id) {
+    if (override.isEmpty()) {
+      racks = Math.max(racks, id);
+      return;
+    }
+    JsonObject config = override.map("rackConfig");
+    List<JsonObject> listed = new ArrayList<>(config.objects("racks").toList());
+    listed.add(JsonObject.build().put("id", id).build());
+    override = override.with("rackConfig", config.with("racks", JsonArray.of(listed)));
   }
 
   /** Sets whether each rack requires a zone. */

@@ -29,6 +29,9 @@ final class StatusFollower {
   private static final Duration PVC_INTERVAL = Duration.ofSeconds(20);
   private static final Pattern STALE_PVC =
       Pattern.compile("PVC (\\S+) holds stale data.*Last resort: delete PVC \\1");
+  private static final Pattern UNUSED_PVCS =
+      Pattern.compile("no pod would use the PVCs (.+), which");
+  private static final Pattern RACK = Pattern.compile("rack ([1-9]\\d*)");
   private static final Pattern IGNORABLE =
       Pattern.compile("(?:raising|loss with) (spec\\.rackConfig\\.maxIgnorablePods)");
   private static final Pattern NODE =
@@ -74,6 +77,41 @@ final class StatusFollower {
         .filter(pvc -> env.user().pods().stream().noneMatch(pod -> pod.pvcNames().contains(pvc)))
         .forEach(pvc -> env.user().delete(Kinds.PVC, pvc));
     env.engine().after(PVC_INTERVAL, this::deleteStalePvcs);
+  }
+
+  /** Puts back each rack whose PVCs a recreated cluster would not use, until the run ends. */
+  void restoreRacks() {
+    boolean isStatusCurrent =
+        env.user()
+            .cluster()
+            .filter(cluster -> cluster.clusterStatus().observedGeneration() == cluster.generation())
+            .isPresent();
+    blocked().filter(_ -> isStatusCurrent).ifPresent(this::restoreRacks);
+    env.engine().after(PVC_INTERVAL, this::restoreRacks);
+  }
+
+  /**
+   * The simulated user does not remember former storage settings. If the spec has the racks
+   * already, the user therefore takes the last resort and deletes the PVCs.
+   */
+  private void restoreRacks(Problem problem) {
+    Optional<String> pvcs = find(UNUSED_PVCS, problem.message());
+    if (pvcs.isEmpty()) {
+      return;
+    }
+    ClusterSpec spec = ClusterSpec.read(env.user().spec().build());
+    List<Integer> missing =
+        RACK.matcher(problem.advice().action())
+            .results()
+            .map(match -> Integer.valueOf(match.group(1)))
+            .filter(id -> spec.rack(id).isEmpty())
+            .toList();
+    if (missing.isEmpty()) {
+      List.of(pvcs.get().split(", ", -1)).forEach(pvc -> env.user().delete(Kinds.PVC, pvc));
+      return;
+    }
+    missing.forEach(env.user().spec()::addRack);
+    env.user().applySpec();
   }
 
   /**

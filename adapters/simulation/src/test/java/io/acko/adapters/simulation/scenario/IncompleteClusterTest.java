@@ -109,8 +109,7 @@ class IncompleteClusterTest {
     stop(FIRST, SECOND);
     replaceWithPvc(FIRST);
     cluster.advance(Duration.ofMinutes(1));
-    env.user().deleteCluster();
-    cluster.await(() -> env.user().isGone() && cluster.pods().isEmpty());
+    deleteCluster();
 
     env.user().applySpec();
 
@@ -119,13 +118,59 @@ class IncompleteClusterTest {
     assertRecoversUnharmed();
   }
 
+  @ParameterizedTest(name = "during the move: {0}")
+  @ValueSource(booleans = {false, true})
+  void clusterWithoutRacksIsRecreatedWithARack(boolean moving) {
+    cluster.spec().retainPvcs(true);
+    start(2);
+    if (moving) {
+      cluster.edit(spec -> spec.racks(1)).await(() -> serving() == 4);
+    }
+    deleteCluster();
+    delayed.addAll(List.of(FIRST, SECOND));
+
+    cluster.spec().racks(1);
+    env.user().applySpec();
+
+    assertRefusesService();
+    assertRecoversUnharmed();
+    assertThat(cluster.pods()).extracting(Pod::name).containsExactly("demo-1-0", "demo-1-1");
+  }
+
+  @ParameterizedTest(name = "{0} racks")
+  @ValueSource(ints = {0, 1})
+  void recreatedClusterWaitsUntilItsFormerRacksAreBack(int racks) {
+    cluster.spec().retainPvcs(true).racks(2);
+    start(4);
+    deleteCluster();
+
+    cluster.spec().racks(racks);
+    env.user().applySpec();
+    cluster.advance(A_WHILE);
+
+    assertThat(cluster.pods()).isEmpty();
+    assertThat(problem("SpecWouldLoseData").orElseThrow().action()).contains("rack 2");
+    new StatusFollower(env).restoreRacks();
+    assertRecoversUnharmed();
+
+    // The PVCs of a rack that was removed in order cause no wait.
+    cluster.edit(spec -> spec.size(2).racks(1)).awaitReady();
+    deleteCluster();
+    env.user().applySpec();
+    assertRecoversUnharmed();
+  }
+
+  private void deleteCluster() {
+    env.user().deleteCluster();
+    cluster.await(() -> env.user().isGone() && cluster.pods().isEmpty());
+  }
+
   @Test
   @Tag("full")
   void clusterIsRecreatedWithFewerPodsThanPvcs() {
     cluster.spec().retainPvcs(true);
     start(4);
-    env.user().deleteCluster();
-    cluster.await(() -> env.user().isGone() && cluster.pods().isEmpty());
+    deleteCluster();
 
     cluster.spec().size(2);
     env.user().applySpec();
@@ -197,8 +242,7 @@ class IncompleteClusterTest {
   void recreatedClusterWithoutAMinimumReportsOverwrittenRecords() {
     cluster.spec().retainPvcs(true).podManagement("OrderedReady");
     start(3);
-    env.user().deleteCluster();
-    cluster.await(() -> env.user().isGone() && cluster.pods().isEmpty());
+    deleteCluster();
     delayed.add(SECOND);
 
     env.user().applySpec();
