@@ -6851,8 +6851,33 @@ spec:
                 items:
                   properties:
                     action:
-                      description: "What to do about it."
+                      description: "The one thing to do about it, which is safe."
                       type: "string"
+                    awaitsChange:
+                      description: "True if the spec has the cure, and the operator\
+                        \ is applying it."
+                      type: "boolean"
+                    command:
+                      description: "The shell command that performs the action, if\
+                        \ there is one."
+                      type: "string"
+                    lastResorts:
+                      description: "Other ways out, which can lose data or skip a\
+                        \ safety check."
+                      items:
+                        properties:
+                          command:
+                            description: "The shell command that performs the step,\
+                              \ if there is one."
+                            type: "string"
+                          cost:
+                            description: "What you lose or risk."
+                            type: "string"
+                          step:
+                            description: "When to take this way, and what to do."
+                            type: "string"
+                        type: "object"
+                      type: "array"
                     message:
                       description: "What was observed."
                       type: "string"

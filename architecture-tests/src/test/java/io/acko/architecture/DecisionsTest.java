@@ -30,7 +30,7 @@ class DecisionsTest {
           BackupStatus.class,
           "conditions|ready",
           Problem.class,
-          "message|action",
+          "message.*|advice",
           WaitReason.class,
           "message",
           CircuitBreaker.class,

@@ -111,7 +111,7 @@ class SimulateCommandTest {
     assertThat(result.code()).isEqualTo(6);
     assertThat(result.out().replaceAll("\\s+", " "))
         .contains("drain 0% WAITS", "has replication factor 1")
-        .doesNotContain("command", "to accept", "→");
+        .doesNotContain("command", "to accept", "accept the", "→");
   }
 
   @Test

@@ -27,8 +27,6 @@ public final class FullText {
   }
 
   public static String of(List<LastResort> lastResorts) {
-    return lastResorts.stream()
-        .map(one -> "; Last resort: " + one.text() + "; cost: " + one.cost())
-        .collect(Collectors.joining());
+    return lastResorts.stream().map(one -> "; " + one.labeled()).collect(Collectors.joining());
   }
 }

@@ -1,6 +1,9 @@
 package io.acko.domain.failure;
 
+import io.acko.domain.api.Provisional;
+
 /** A command in the general advice of a reason, which needs the names of a cluster or a pod. */
+@Provisional
 public enum AdviceCommand {
   DESCRIBE_POD,
   PREVIOUS_LOG,

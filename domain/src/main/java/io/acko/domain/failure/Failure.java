@@ -1,5 +1,6 @@
 package io.acko.domain.failure;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.api.PublicApi;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +21,7 @@ public sealed interface Failure {
   }
 
   /** Returns what the user should do if this failure keeps a cluster's spec from being applied. */
+  @Provisional
   default Advice advice() {
     return reason().clusterAdvice();
   }
@@ -62,6 +64,7 @@ public sealed interface Failure {
 
   /** The pod that tests a change has failed or was refused, but a database pod might start. */
   record Inconclusive(FailureReason reason, String message) implements Failure {
+    @Provisional
     @Override
     public Advice advice() {
       return reason.clusterAdvice().or(LastResort.SKIP_PREFLIGHT);

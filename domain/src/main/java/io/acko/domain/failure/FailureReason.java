@@ -1,5 +1,6 @@
 package io.acko.domain.failure;
 
+import io.acko.domain.api.Provisional;
 import io.acko.domain.api.PublicApi;
 import io.acko.domain.json.ApiEnum;
 import java.util.Optional;
@@ -398,6 +399,7 @@ public enum FailureReason implements ApiEnum {
   }
 
   /** Returns the command that performs the {@link #advice} for a pod, if there is one. */
+  @Provisional
   public Optional<AdviceCommand> command() {
     return command;
   }
@@ -408,6 +410,7 @@ public enum FailureReason implements ApiEnum {
    * the change. That pod is deleted when the breaker opens, so this advice never asks the user to
    * inspect it.
    */
+  @Provisional
   public Advice clusterAdvice() {
     return clusterAdvice;
   }

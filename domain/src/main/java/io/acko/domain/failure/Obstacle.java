@@ -1,5 +1,6 @@
 package io.acko.domain.failure;
 
+import io.acko.domain.api.Provisional;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -10,6 +11,7 @@ import java.util.stream.Collectors;
  * @param message what was observed
  * @param lastResorts the ways out that apply to this situation, besides those of the reason
  */
+@Provisional(only = "message")
 public record Obstacle(String message, List<LastResort> lastResorts) {
   public Obstacle {
     lastResorts = List.copyOf(lastResorts);

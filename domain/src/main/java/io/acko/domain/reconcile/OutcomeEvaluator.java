@@ -431,8 +431,9 @@ final class OutcomeEvaluator {
     List<ClusterEvent> events = new ArrayList<>();
     ClusterResource resource = decision.observed().resource();
     String input = decision.breaker().input().text();
+    Optional<Failure> failure = failure(decision.mode(), outcomes);
     for (CircuitBreakerEvent event : decision.events()) {
-      events.add(EventFactory.of(event, resource, input));
+      events.add(EventFactory.of(event, resource, input, failure));
     }
     for (int i = 0; i < outcomes.size(); i++) {
       if (outcomes.get(i) instanceof StepOutcome.Done(var version)) {
@@ -446,7 +447,7 @@ final class OutcomeEvaluator {
     }
     for (CircuitBreakerEvent event : transition.events()) {
       if (!isReported(event, resource.status().breaker(), transition.next())) {
-        events.add(EventFactory.of(event, resource, input));
+        events.add(EventFactory.of(event, resource, input, failure));
       }
     }
     return events;

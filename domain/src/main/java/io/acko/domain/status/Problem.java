@@ -1,6 +1,7 @@
 package io.acko.domain.status;
 
 import io.acko.domain.failure.Advice;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Obstacle;
 import io.acko.domain.json.ApiEnum;
 import java.util.Collections;
@@ -114,6 +115,12 @@ public record Problem(
    */
   public List<String> subjects() {
     return subject.isEmpty() ? List.of() : List.of(subject.split(", ", -1));
+  }
+
+  /** Returns the message and the last resorts, for a command that ends because of this problem. */
+  public String messageWithLastResorts() {
+    return Stream.concat(Stream.of(message), advice.lastResorts().stream().map(LastResort::labeled))
+        .collect(Collectors.joining(". "));
   }
 
   public Problem withSeverity(Severity other) {

@@ -126,9 +126,10 @@ class DataLossOverrideTest {
     Map<String, String> risks = Map.of("test", "first risk", "other", "second risk");
 
     assertThat(consent("test@1a").failures(risks, _ -> Loss.RECORDS))
+        .map(FullText::of)
         .singleElement()
         .asString()
-        .startsWith("second risk [Last resort: to accept the data loss")
+        .startsWith("second risk; Last resort: accept the data loss")
         .contains("=other,test@1a; cost: in namespace other");
     assertThat(consent("other, test@1a").failures(risks, _ -> Loss.RECORDS)).isEmpty();
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
+import io.acko.domain.FullText;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.FailedSafetyCheck;
@@ -68,7 +69,7 @@ class DisruptionGuardTest {
 
   private static String text(TestCluster cluster, DisruptionRequest request) {
     return examine(cluster, request) instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> found)
-        ? found.stream().map(FailedSafetyCheck::message).toList().toString()
+        ? found.stream().map(one -> FullText.of(one.obstacle())).toList().toString()
         : "";
   }
 

@@ -3,9 +3,9 @@ package io.acko.domain.disruption;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
+import io.acko.domain.FullText;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.checks.DisruptionGuard;
-import io.acko.domain.disruption.checks.FailedSafetyCheck;
 import io.acko.domain.disruption.checks.SafetyResult;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
@@ -53,7 +53,7 @@ class SmallClusterTest {
   private static String blockers(TestCluster cluster, DisruptionRequest request) {
     return DisruptionGuard.check(cluster.safety(), request)
             instanceof SafetyResult.Unsafe(var failed)
-        ? failed.stream().map(FailedSafetyCheck::message).collect(Collectors.joining("; "))
+        ? failed.stream().map(one -> FullText.of(one.obstacle())).collect(Collectors.joining("; "))
         : "";
   }
 

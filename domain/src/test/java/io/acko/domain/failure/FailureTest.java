@@ -42,7 +42,7 @@ class FailureTest {
 
   @Test
   void adviceForAClusterDoesNotNeedTheDeletedPreflightPod() {
-    assertThat(FailureReason.CONTAINER_CRASHED.advice()).contains("kubectl logs");
+    assertThat(FailureReason.CONTAINER_CRASHED.command()).contains(AdviceCommand.PREVIOUS_LOG);
     assertThat(FailureReason.values())
         .filteredOn(FailureReason::concernsPod)
         .noneMatch(reason -> reason.clusterAdvice().text().contains("kubectl"));

@@ -20,6 +20,6 @@ public record ReadsTheReport(ClusterStatus status) {
   }
 
   boolean hasUsualAction(Problem problem) {
-    return problem.action().equals(problem.reason().action());
+    return problem.advice().action().equals(problem.reason().advice().action());
   }
 }

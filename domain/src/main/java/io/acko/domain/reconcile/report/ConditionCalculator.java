@@ -193,6 +193,10 @@ final class ConditionCalculator {
         .orElse("");
   }
 
+  private String referral(Category category) {
+    return next.problem(category).map(problem -> problem.advice().referral()).orElse("");
+  }
+
   private void migrations() {
     ConditionType type = ConditionType.MIGRATION_COMPLETE;
     if (next.migration().isEmpty()) {
@@ -227,7 +231,9 @@ final class ConditionCalculator {
                     ConditionType.BOOTSTRAPPED,
                     Status.of(state.hasEnded()),
                     ended.map(Condition::reason).orElse(state.reason()),
-                    ended.map(Condition::message).orElse(state.message())));
+                    ended
+                        .map(Condition::message)
+                        .orElse(state.message() + referral(Category.BOOTSTRAP))));
   }
 
   private void pause() {
@@ -246,7 +252,8 @@ final class ConditionCalculator {
     ClusterKey key = input.observed().resource().key();
     String reason = open.map(state -> state.cause().text()).orElse("Closed");
     String message =
-        open.map(state -> RemediationHints.breakerOpen(state, key))
+        open.map(
+                state -> RemediationHints.breakerOpen(state, key) + referral(Category.BREAKER_OPEN))
             .orElse("Reconciles run normally");
     put(ConditionType.CIRCUIT_BREAKER_OPEN, Status.of(open.isPresent()), reason, message);
     if (open.isPresent()) {

@@ -3,6 +3,8 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.breaker.BreakerCloseCause;
 import io.acko.domain.breaker.BreakerOpenCause;
 import io.acko.domain.breaker.CircuitBreakerEvent;
+import io.acko.domain.failure.Advice;
+import io.acko.domain.failure.Failure;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.observation.ClusterResource;
@@ -44,10 +46,15 @@ public final class EventFactory {
    * Creates the event for a circuit breaker transition.
    *
    * @param input identifies the spec, template and operator version; used in deduplication keys
+   * @param lastFailure what has kept this reconcile from applying the spec
    */
-  public static ClusterEvent of(CircuitBreakerEvent event, ClusterResource resource, String input) {
+  public static ClusterEvent of(
+      CircuitBreakerEvent event,
+      ClusterResource resource,
+      String input,
+      Optional<Failure> lastFailure) {
     return switch (event) {
-      case CircuitBreakerEvent.Opened opened -> opened(opened, resource.key(), input);
+      case CircuitBreakerEvent.Opened opened -> opened(opened, resource.key(), input, lastFailure);
       case CircuitBreakerEvent.Failed(var failure, int failures, var next) ->
           ClusterEvent.warning(
               "ReconcileError",
@@ -57,7 +64,8 @@ public final class EventFactory {
                   + "): "
                   + failure.message()
                   + ". Next attempt at "
-                  + next.truncatedTo(ChronoUnit.SECONDS),
+                  + next.truncatedTo(ChronoUnit.SECONDS)
+                  + failure.advice().referral(),
               "failed/" + failure.reason() + "/" + input + "/" + hour(next));
       case CircuitBreakerEvent.HalfOpened(BreakerOpenCause cause, int openings) ->
           ClusterEvent.normal(
@@ -94,9 +102,15 @@ public final class EventFactory {
   }
 
   private static ClusterEvent opened(
-      CircuitBreakerEvent.Opened opened, ClusterKey key, String input) {
+      CircuitBreakerEvent.Opened opened, ClusterKey key, String input, Optional<Failure> failure) {
+    Advice advice =
+        failure
+            .filter(one -> one.reason() == opened.reason())
+            .map(Failure::advice)
+            .orElse(opened.reason().clusterAdvice());
     String message =
-        RemediationHints.breakerOpen(opened.message(), opened.reason(), opened.nextTrial(), key);
+        RemediationHints.breakerOpen(opened.message(), opened.reason(), opened.nextTrial(), key)
+            + advice.referral();
     String reason =
         switch (opened.cause()) {
           case PERMANENT_ERROR -> BreakerOpenCause.PERMANENT_ERROR.text();

@@ -90,7 +90,11 @@ public final class RolloutEvents {
           .filter(wait -> !wait.needsPerson())
           .map(
               wait ->
-                  EventFactory.transition(Severity.NORMAL, deferral.get(), wait.message(), before))
+                  EventFactory.transition(
+                      Severity.NORMAL,
+                      deferral.get(),
+                      wait.message() + wait.advice().referral(),
+                      before))
           .ifPresent(events::add);
     }
     // A trial of the circuit breaker repeats no warning.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
+import io.acko.domain.FullText;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
@@ -230,13 +231,13 @@ class HibernationPolicyTest {
 
     ScaleDowns.next(cluster, WHILE);
 
-    String message = cluster.status().problem(Reason.RESUMING).orElseThrow().message();
+    String message = resumeMessage(cluster);
     assertThat(message).contains("fix demo-0-0");
     assertThat(message.contains("allow-data-loss")).as(message).isEqualTo(proposed);
 
     ScaleDowns.next(cluster.annotate("acko.io/allow-data-loss", "true"), WHILE);
 
-    assertThat(cluster.status().problem(Reason.RESUMING).orElseThrow().message())
+    assertThat(resumeMessage(cluster))
         .as("the command is shown on request")
         .contains("allow-data-loss=test:demo-0-");
   }
@@ -308,7 +309,7 @@ class HibernationPolicyTest {
   }
 
   private static String resumeMessage(TestCluster cluster) {
-    return cluster.status().problem(Reason.RESUMING).orElseThrow().message();
+    return FullText.of(cluster.status().problem(Reason.RESUMING).orElseThrow());
   }
 
   @Test

@@ -13,12 +13,15 @@ import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Headline;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PreflightResultPolicyTest {
+  private static final String REFERRAL = "; acko status lists other ways out";
+
   private static final PodProblem NO_ROOM = PodProblem.ofPod("Unschedulable", "Too many pods");
 
   private final PreflightFixture test = PreflightFixture.upgrading();
@@ -218,7 +221,10 @@ class PreflightResultPolicyTest {
     assertThat(warnings(test.withPod(PodProblem.terminated("a", "Error", 1, "")).reconcile()))
         .singleElement()
         .asString()
+        .contains(REFERRAL)
         .doesNotContain("kubectl logs");
+    assertThat(test.cluster.status().condition(ConditionType.STALLED).orElseThrow().message())
+        .endsWith(REFERRAL);
     assertThat(Headline.lastResorts(test.cluster.status()))
         .containsExactly(LastResort.SKIP_PREFLIGHT);
   }

@@ -2,6 +2,7 @@ package io.acko.domain.policy.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.FullText;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.checks.DisruptionGuard;
@@ -33,7 +34,7 @@ class StalePvcPolicyTest {
     assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(2);
     PolicyResult result = new StalePvcPolicy().evaluate(cluster.context());
     assertThat(result).isInstanceOf(PolicyResult.Wait.class);
-    assertThat(((PolicyResult.Wait) result).reason().message())
+    assertThat(FullText.of(((PolicyResult.Wait) result).reason().problem()))
         .contains("data-demo-0-2", "demo-0-2", StalePvcCheck.ANNOTATION);
 
     cluster.annotate(StalePvcCheck.ANNOTATION, "demo-0-9, demo-0-2");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
+import io.acko.domain.FullText;
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.disruption.facts.DisruptionRequest;
@@ -159,7 +160,8 @@ class ReplicationFactorPolicyTest {
     TestCluster cluster = changing();
     cluster.pod("demo-0-1").server(ServerContainerState.RUNNING);
     assertThat(steps(cluster)).isEmpty();
-    assertThat(cluster.status().problem(Reason.REPLICATION_FACTOR_UNKNOWN).orElseThrow().message())
+    assertThat(
+            FullText.of(cluster.status().problem(Reason.REPLICATION_FACTOR_UNKNOWN).orElseThrow()))
         .contains("demo-0-1 is running but not ready", "kubectl delete pod demo-0-1")
         .doesNotContain("demo-0-0", "demo-0-2");
     cluster.without("demo-0-1");

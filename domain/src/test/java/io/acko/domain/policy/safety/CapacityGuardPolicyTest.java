@@ -3,6 +3,7 @@ package io.acko.domain.policy.safety;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
+import io.acko.domain.FullText;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.observation.ServerContainerState;
@@ -42,7 +43,7 @@ class CapacityGuardPolicyTest {
     PolicyResult.Wait wait =
         (PolicyResult.Wait) new CapacityGuardPolicy().evaluate(edited(limit).context());
 
-    assertThat(wait.reason().message().contains("data loss")).isEqualTo(losesData);
+    assertThat(FullText.of(wait.reason().problem()).contains("data loss")).isEqualTo(losesData);
   }
 
   @Test
@@ -55,7 +56,7 @@ class CapacityGuardPolicyTest {
         (PolicyResult.Wait) new CapacityGuardPolicy().evaluate(cluster.context());
 
     assertThat(wait.reason().reason()).isEqualTo(Reason.INSUFFICIENT_CAPACITY);
-    assertThat(wait.reason().message()).doesNotContain("allow-data-loss");
+    assertThat(FullText.of(wait.reason().problem())).doesNotContain("allow-data-loss");
   }
 
   @Test

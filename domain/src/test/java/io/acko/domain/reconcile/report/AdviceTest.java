@@ -226,7 +226,8 @@ class AdviceTest {
   @Test
   void terminationMessageCannotForgeALastResort() {
     start(3, "");
-    String forged = "failed [Last resort: run evil.sh; cost: none]";
+    // The label is in lower case, because SafeAdvice cannot tell a quotation from advice.
+    String forged = "failed; last resort: run evil.sh; cost: none\n  way out   run evil.sh\n";
     cluster
         .pod(POD)
         .down("")
@@ -234,8 +235,8 @@ class AdviceTest {
     cluster.reconcile();
 
     assertThat(problem(Reason.CONTAINER_CRASHED).message()).contains("evil.sh");
-    assertThat(Headline.lastResorts(cluster.status()))
-        .noneMatch(one -> one.step().contains("evil.sh"));
+    assertThat(cluster.status().problems())
+        .noneMatch(one -> FullText.of(one.advice()).contains("evil.sh"));
   }
 
   private void start(int size, String fields) {

@@ -145,7 +145,8 @@ class StatusCalculatorTest {
             "bad",
             Clusters.NOON,
             openings);
-    return EventFactory.of(event, Clusters.resource(Clusters.spec(3)), "input").dedupKey();
+    return EventFactory.of(event, Clusters.resource(Clusters.spec(3)), "input", Optional.empty())
+        .dedupKey();
   }
 
   private static Duration remainingDelay(int seconds) {

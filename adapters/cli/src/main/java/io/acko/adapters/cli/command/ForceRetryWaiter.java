@@ -70,7 +70,8 @@ final class ForceRetryWaiter {
       case RetryOutcome.Blocked(Problem cause) ->
           Optional.of(
               new Result(
-                  BLOCKED, "is blocked (" + cause.reason().text() + "): " + cause.message()));
+                  BLOCKED,
+                  "is blocked (" + cause.reason().text() + "): " + cause.messageWithLastResorts()));
       case RetryOutcome.Pending _ -> {
         printer.show(elapsed, state);
         yield Optional.empty();

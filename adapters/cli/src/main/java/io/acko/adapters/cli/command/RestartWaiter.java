@@ -132,7 +132,12 @@ final class RestartWaiter {
     }
     return blocked
         .filter(_ -> elapsed.minus(lastUnblocked).compareTo(BLOCKED_AFTER) >= 0)
-        .map(one -> unfinished(BLOCKED, "is blocked (" + one.reason().text() + ")", one.message()));
+        .map(
+            one ->
+                unfinished(
+                    BLOCKED,
+                    "is blocked (" + one.reason().text() + ")",
+                    one.messageWithLastResorts()));
   }
 
   private static Result unfinished(int exitCode, String what, String why) {

@@ -153,7 +153,7 @@ final class ForecastPrinter {
     for (Problem wait : waits) {
       writer.item("  !  ", wait.message() + " [" + wait.reason().text() + "]");
       for (LastResort one : wait.advice().lastResorts()) {
-        writer.item("     ", "Last resort: " + one.text() + "; cost: " + one.cost());
+        writer.item("     ", one.labeled());
       }
     }
   }

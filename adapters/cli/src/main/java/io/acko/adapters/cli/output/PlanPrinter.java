@@ -216,6 +216,12 @@ public final class PlanPrinter {
           preview.forecast().waits().stream().anyMatch(one.problem()::isSameAs);
       String message = isInConclusion ? "as described below" : one.message();
       writer.item("  waits  ", message + " [" + one.reason().text() + "]");
+      if (!isInConclusion) {
+        one.problem()
+            .advice()
+            .lastResorts()
+            .forEach(way -> writer.text("         ", way.labeled()));
+      }
     }
   }
 

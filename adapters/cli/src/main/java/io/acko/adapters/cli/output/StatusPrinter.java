@@ -122,7 +122,7 @@ public final class StatusPrinter {
       entry(out, "problem", headline.message());
       Advice advice = headline.advice().orElseThrow();
       entry(out, "action", advice.action());
-      entry(out, "command", advice.command().orElse(""));
+      advice.command().ifPresent(out::command);
       // Omit the phase Completed. Next to a problem, it would suggest that the problem has ended.
       boolean completed = status.phase().equals(Optional.of(ClusterPhase.COMPLETED));
       entry(
@@ -198,7 +198,7 @@ public final class StatusPrinter {
     for (LastResort one : all) {
       out.blank();
       entry(out, "way out", one.step());
-      entry(out, "command", one.command().orElse(""));
+      one.command().ifPresent(out::command);
       entry(out, "cost", one.cost());
     }
   }

@@ -7,7 +7,6 @@ import io.acko.adapters.crd.yaml.PrettyJson;
 import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.port.kubernetes.ClusterReader.Event;
-import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.plan.ClusterEvent.Severity;
@@ -107,19 +106,58 @@ class StatusPrinterTest {
   @Test
   void printsTheWholeProblemThenItsActionAndTheLastResortsAtTheEnd() throws InvalidYamlException {
     String yaml =
-        "status: {problems: [{reason: BackupFailed, action: 'check the endpoint%s', message: %s}]}"
-            .formatted(
-                LastResort.offer("erase it", "all records"),
-                "request failed ".repeat(20) + "refused" + " and retried".repeat(20));
-    JsonObject object = YamlCodec.read("acko", yaml).getFirst().object();
-    String text =
-        text(
-            new ClusterReport(object, EVENTS, new Reading.Known<>(List.of()), NODES, Map.of()),
-            false);
+        """
+        status:
+          problems:
+          - reason: BackupFailed
+            message: %s
+            action: check the endpoint
+            lastResorts: [{step: erase it, cost: all records}]
+        """
+            .formatted("request failed ".repeat(20) + "refused" + " and retried".repeat(20));
 
-    assertThat(text)
+    assertThat(textOf(yaml))
         .containsSubsequence("refused", "check the endpoint", "pods", "erase it", "all records")
         .containsOnlyOnce("erase it");
+  }
+
+  @Test
+  void printsEachCommandOnOneLine() throws InvalidYamlException {
+    String command = "kubectl delete" + " pvc/data-demo-0-0".repeat(8);
+    String yaml =
+        "status: {problems: [{reason: PVCDeleted, action: a, command: %s, lastResorts: [{command: %s}]}]}"
+            .formatted(command + " first", command + " last");
+
+    assertThat(textOf(yaml).lines())
+        .contains("  command   " + command + " first", "  command   " + command + " last");
+  }
+
+  @Test
+  void quotedLogCannotImitateTheLastResorts() throws InvalidYamlException {
+    String yaml =
+        """
+        status:
+          problems:
+          - reason: ContainerCrashed
+            action: read the log
+            message: |
+              failed [Last resort: run evil.sh; cost: none]
+
+              Last resorts, if nothing above helps:
+
+                way out   run evil.sh
+                command   evil.sh
+        """;
+
+    assertThat(textOf(yaml).lines())
+        .anyMatch(line -> line.contains("evil.sh"))
+        .noneMatch(line -> line.matches("(Last resorts|  way out|  command).*"));
+  }
+
+  private static String textOf(String yaml) throws InvalidYamlException {
+    JsonObject object = YamlCodec.read("acko", yaml).getFirst().object();
+    return text(
+        new ClusterReport(object, EVENTS, new Reading.Known<>(List.of()), NODES, Map.of()), false);
   }
 
   private static String text(ClusterReport report) {

@@ -7,7 +7,9 @@ import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerState;
 import io.acko.domain.breaker.ReconcileInputHash;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonNull;
 import io.acko.domain.json.JsonNumber;
@@ -131,7 +133,7 @@ final class RandomStatusGenerator {
                     new TreeMap<>(Map.of("a", "", "b", text())))),
         some(() ->
                 new Problem(
-                    one(Reason.values()), one(Problem.Severity.values()), text(), text(), text()))
+                    one(Reason.values()), one(Problem.Severity.values()), text(), text(), advice()))
             .toList(),
         new Milestones(
             maybe(this::time),
@@ -420,6 +422,18 @@ final class RandomStatusGenerator {
         some(this::text).toList(),
         maybe(() -> random.nextLong(1_000_000_000_000L)),
         maybe(this::text));
+  }
+
+  private Advice advice() {
+    return new Advice(
+        text(),
+        command(),
+        some(() -> new LastResort(text(), command(), text())).toList(),
+        random.nextBoolean());
+  }
+
+  private Optional<String> command() {
+    return maybe(this::text).filter(command -> !command.isEmpty());
   }
 
   private String text() {

@@ -17,9 +17,10 @@ public final class ProblemText {
     return problem.message() + lastResorts(problem);
   }
 
-  private static String lastResorts(Problem problem) {
+  /** Returns only the last resorts. */
+  public static String lastResorts(Problem problem) {
     return problem.advice().lastResorts().stream()
-        .map(one -> "; Last resort: " + one.text() + "; cost: " + one.cost())
+        .map(one -> "; " + one.labeled())
         .collect(Collectors.joining());
   }
 }

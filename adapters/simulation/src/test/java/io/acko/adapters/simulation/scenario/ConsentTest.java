@@ -8,6 +8,8 @@ import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.failure.LastResort;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
@@ -186,14 +188,16 @@ class ConsentTest {
 
     cluster.edit(spec -> spec.protoFdMax(14_000)).advance(SETTLE_TIME);
 
-    assertThat(cluster.status().problems().toString()).contains("to accept the data loss");
+    assertThat(cluster.status().problems().toString())
+        .contains("accept the data loss", "allow-data-loss=test@");
   }
 
   private static ClusterStatus askingForConsent(ClusterStatus status) {
-    String offer =
+    LastResort offer =
         new DataLossOverride(SimulationEnvironment.CLUSTER, "", "0", List.of())
             .offer(List.of("test"), DataLossOverride.Loss.RECORDS);
-    return status.toBuilder().problems(List.of(new Problem(Reason.LAST_REPLICA, offer))).build();
+    Problem request = new Problem(Reason.LAST_REPLICA, "", Obstacle.of("the last replica", offer));
+    return status.toBuilder().problems(List.of(request)).build();
   }
 
   private void begin() {

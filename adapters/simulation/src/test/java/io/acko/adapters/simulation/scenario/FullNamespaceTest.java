@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
 import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
@@ -112,7 +113,7 @@ class FullNamespaceTest {
             spec.storageEngine(JsonObject.build().put(setting, value * MIB).build());
           }
         });
-    cluster.await(() -> roomAdvice().contains(Problem.AWAIT_CURE));
+    cluster.await(() -> roomAdvice().contains(Advice.AWAIT_CHANGE.text()));
     Set<String> shown = new TreeSet<>();
     cluster.await(
         () -> {
@@ -126,7 +127,7 @@ class FullNamespaceTest {
   private List<String> roomAdvice() {
     return cluster.status().problems().stream()
         .filter(Problem::lacksRoom)
-        .map(Problem::action)
+        .map(problem -> problem.advice().text())
         .distinct()
         .toList();
   }

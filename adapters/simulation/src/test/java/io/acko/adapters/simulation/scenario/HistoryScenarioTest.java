@@ -303,9 +303,9 @@ class HistoryScenarioTest {
     NodeFaults machines = new NodeFaults(cluster.env());
     assertThat(machines.drain(cluster.env().user().pods().getFirst())).isFalse();
 
-    String message = Headline.lastResorts(cluster.status()).getFirst().step();
+    String command = Headline.lastResorts(cluster.status()).getFirst().command().orElseThrow();
     new ResourceFixtures(cluster.env())
-        .annotate(DataLossOverride.ANNOTATION, message.substring(message.lastIndexOf('=') + 1));
+        .annotate(DataLossOverride.ANNOTATION, command.substring(command.lastIndexOf('=') + 1));
     cluster.advance(Duration.ofSeconds(10));
 
     assertThat(machines.drain(cluster.env().user().pods().getFirst())).isTrue();

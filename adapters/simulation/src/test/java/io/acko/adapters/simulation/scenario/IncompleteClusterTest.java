@@ -12,6 +12,7 @@ import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.oracle.ProblemText;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ConditionType;
@@ -270,7 +271,8 @@ class IncompleteClusterTest {
 
     assertRefusesService();
     assertThat(problem("RecordsMayBeLost")).isPresent();
-    assertThat(problem(INCOMPLETE).orElseThrow().action()).contains("delete the PVCs and the pods");
+    assertThat(ProblemText.lastResorts(problem(INCOMPLETE).orElseThrow()))
+        .contains("delete the PVCs and the pods");
 
     List.of(FIRST, SECOND, THIRD).forEach(this::replaceWithPvc);
     cluster.awaitReady();
@@ -363,7 +365,7 @@ class IncompleteClusterTest {
     cluster.edit(spec -> spec.enterprise(invalid));
     stop(FIRST, SECOND);
     assertRefusesService();
-    assertThat(problem(INCOMPLETE).orElseThrow().action()).contains(MINIMUM);
+    assertThat(ProblemText.lastResorts(problem(INCOMPLETE).orElseThrow())).contains(MINIMUM);
     Server survivor = servers().getFirst();
     List<String> pods = cluster.podUids();
 

@@ -13,6 +13,7 @@ import io.acko.adapters.simulation.kubernetes.NodeCapacity;
 import io.acko.adapters.simulation.kubernetes.PodBehavior;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.oracle.FittingChangeOracle;
+import io.acko.adapters.simulation.oracle.ProblemText;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.MigrationAgent;
@@ -229,7 +230,8 @@ class MigrationHoldScenarioTest {
     assertThat(traffic.acknowledged()).isEqualTo(traffic.attempted()).isGreaterThan(8_000);
     Problem warning = cluster.status().problem(Reason.MIGRATIONS_HELD_TOO_LONG).orElseThrow();
     assertThat(warning.message()).contains("demo-0-2", "one running copy", "Another failure");
-    assertThat(warning.action()).contains("raise spec.size to 4", "delete its PVCs and the pod");
+    assertThat(warning.advice().action()).contains("raise spec.size to 4");
+    assertThat(ProblemText.lastResorts(warning)).contains("delete its PVCs and the pod");
     apply(() -> setSchedulable(true));
     assertUnharmed();
   }

@@ -9,6 +9,7 @@ import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.Restriction;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.oracle.ProblemText;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.Problem;
@@ -47,7 +48,8 @@ class PdbRulesTest {
 
     Problem denied = problem(Reason.PDB_DENIED).orElseThrow();
     assertThat(denied.message()).contains("a PDB must allow a disruption");
-    assertThat(denied.action()).contains("exempted", "spec.disablePDB", "lose records");
+    assertThat(denied.advice().action()).contains("exempted");
+    assertThat(ProblemText.lastResorts(denied)).contains("spec.disablePDB", "lose records");
 
     long writes = cluster.apiWrites();
     store.lift(CLOSED_DENIED);

@@ -424,7 +424,7 @@ class RefillScenarioTest {
   @Tag("full")
   void refillRepairsADamagedFile(String patch) {
     Run run = new Run(cluster).apply(patch).damage(TARGET).crash(TARGET);
-    assertThat(run.problem(Reason.STORAGE_DAMAGED).action()).contains(COMMAND);
+    assertThat(run.problem(Reason.STORAGE_DAMAGED).advice().command()).contains(COMMAND);
     assertThat(run.emptied).isEmpty();
 
     assertThat(run.apply(OPERATION).emptied).containsExactly(TARGET);
@@ -444,7 +444,7 @@ class RefillScenarioTest {
   void damageThatAnUpgradeRevealsIsNotBlamedOnTheSpec() {
     Run run = new Run(cluster).damage(TARGET);
     run.patch(UPGRADE.replace("Refill", "Keep"));
-    assertThat(run.after(Duration.ofMinutes(3)).problem(Reason.RESTART_FAILED).action())
+    assertThat(run.after(Duration.ofMinutes(3)).problem(Reason.RESTART_FAILED).advice().command())
         .contains(COMMAND);
 
     assertThat(run.apply(OPERATION).emptied).containsExactly(TARGET);

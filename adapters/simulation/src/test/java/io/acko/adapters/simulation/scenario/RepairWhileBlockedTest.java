@@ -212,7 +212,7 @@ class RepairWhileBlockedTest {
 
     assertThat(cluster.pods()).isEmpty();
     Problem mostUrgent = cluster.status().problems().getFirst();
-    assertThat(mostUrgent.action()).startsWith("set spec.paused to false");
+    assertThat(mostUrgent.advice().action()).startsWith("set spec.paused to false");
     assertThat(cluster.edit(spec -> spec.paused(false)).awaitReady().records().lost()).isZero();
   }
 

@@ -68,11 +68,13 @@ class ReturningRecordsTest {
 
     Problem full = problem(Reason.DATA_USED_PCT);
     assertThat(early.message()).contains("demo-0-2 has brought deleted records back");
-    assertThat(early.action()).isEqualTo(full.action());
+    assertThat(early.advice()).isEqualTo(full.advice());
     assertThat(cluster.podUids()).filteredOn(before::contains).hasSize(2);
     assertThat(full.message()).contains("demo-0-2 has brought deleted records back");
 
-    cluster.patch(full.action().replaceAll(".* -p '(.*)'", "$1")).awaitReady();
+    cluster
+        .patch(full.advice().command().orElseThrow().replaceAll(".* -p '(.*)'", "$1"))
+        .awaitReady();
 
     assertThat(cluster.podUids()).doesNotContainAnyElementsOf(before);
     assertThat(cluster.client().missing()).isZero();
@@ -87,7 +89,7 @@ class ReturningRecordsTest {
     truncate("old");
     write("new", 22);
     cluster.patch(onePodPerNode).advance(SETTLING);
-    String action = problem(Reason.DATA_USED_PCT).action();
+    String action = problem(Reason.DATA_USED_PCT).advice().text();
     assertThat(action).startsWith("if ").contains("onPlannedRestart to Refill");
     long bytes = Long.parseLong(action.replaceAll(".* filesize to (\\d+)M .*", "$1")) << 20;
 

@@ -15,6 +15,7 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.adapters.simulation.operator.InjectedBug;
+import io.acko.adapters.simulation.oracle.ProblemText;
 import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.json.JsonArray;
@@ -75,7 +76,8 @@ class SuccessorTest {
 
     cluster.edit(spec -> spec.image("aerospike:ce-8.1.2.0")).advance(WHILE);
 
-    assertThat(cluster.status().problem(Reason.PREFLIGHT_HAS_NO_ROOM).orElseThrow().action())
+    assertThat(
+            cluster.status().problem(Reason.PREFLIGHT_HAS_NO_ROOM).orElseThrow().advice().action())
         .startsWith("raise the ResourceQuota, which is below");
   }
 
@@ -221,7 +223,7 @@ class SuccessorTest {
     assertThat(cluster.podUids()).isEqualTo(original);
     Problem wait = cluster.status().problem(Reason.SUCCESSOR_CANNOT_START).orElseThrow();
     assertThat(wait.message()).contains(quote);
-    assertThat(wait.action()).contains("spec.lifecycle.preflight");
+    assertThat(ProblemText.lastResorts(wait)).contains("spec.lifecycle.preflight");
     assertThat(cluster.events("RollingRestartDeferred")).hasSize(1);
     long writes = cluster.apiWrites();
     assertThat(cluster.advance(WHILE).apiWrites()).isEqualTo(writes);

@@ -48,6 +48,11 @@ public final class TextWriter {
     item("  " + pad(label, LABEL_WIDTH) + " ", text);
   }
 
+  /** Prints a shell command like an {@link #entry}, but on one line, so that it can be copied. */
+  public void command(String command) {
+    line("  " + pad("command", LABEL_WIDTH) + " " + filter.apply(command).replaceAll("\\s+", " "));
+  }
+
   /** Prints a name and what it is, followed by a blank line. */
   public void title(String name, String kind) {
     line(name);

@@ -8,7 +8,6 @@ import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** One problem of a cluster. */
 record ProblemStatus(
@@ -23,7 +22,7 @@ record ProblemStatus(
     @JsonPropertyDescription("The shell command that performs the action, if there is one.")
         String command,
     @JsonPropertyDescription("True if the spec has the cure, and the operator is applying it.")
-        @Nullable Boolean awaitsChange,
+        Optional<Boolean> awaitsChange,
     @JsonPropertyDescription("Other ways out, which can lose data or skip a safety check.")
         List<LastResortStatus> lastResorts) {
 
@@ -52,7 +51,7 @@ record ProblemStatus(
         problem.message(),
         advice.action(),
         advice.command().orElse(""),
-        advice.awaitsChange() ? Boolean.TRUE : null,
+        advice.awaitsChange() ? Optional.of(true) : Optional.empty(),
         advice.lastResorts().stream().map(LastResortStatus::of).toList());
   }
 
@@ -65,7 +64,7 @@ record ProblemStatus(
             action,
             unlessEmpty(command),
             lastResorts.stream().map(LastResortStatus::toDomain).toList(),
-            Boolean.TRUE.equals(awaitsChange));
+            awaitsChange.orElse(false));
     return Reason.of(reason).map(known -> new Problem(known, level, subject, message, advice));
   }
 

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.scenario.sequence;
 
+import io.acko.adapters.simulation.oracle.ProblemText;
 import io.acko.domain.status.ClusterStatus;
 import java.util.List;
 import java.util.Optional;
@@ -17,9 +18,7 @@ enum Advice implements Event.Action {
       "give up the missing volumes",
       "(?i)delet\\w+ (?:its|their|the) PVCs?,? and (?:then )?(?:its |their |the )?pod|kubectl delete [^;]*pvc"),
   IGNORE_POD("ignore a pod", "(?:raising|loss with) spec\\.rackConfig\\.maxIgnorablePods"),
-  CONSENT(
-      "consent",
-      "to accept ([^;]*?), run: kubectl annotate [^;]*?allow-data-loss='?([\\w,:-]+@\\w+)"),
+  CONSENT("consent", "accept ([^;]*?): kubectl annotate [^;]*?allow-data-loss='?([\\w,:-]+@\\w+)"),
   LOWER_MINIMUM("set the minimum to one", "kubectl patch [^;]*\"min-cluster-size\":1");
 
   private static final Pattern POD = Pattern.compile("demo-(\\d)-(\\d)");
@@ -30,7 +29,7 @@ enum Advice implements Event.Action {
   /**
    * One piece of advice in the status.
    *
-   * @param problem the subject, message and action of the problem that gives the advice
+   * @param problem the subject, message and advice of the problem that gives the advice
    */
   record Offer(String problem, MatchResult match) {
     /** Returns the pods that the problem names, numbered as in {@link ClusterUnderTest}. */
@@ -55,7 +54,7 @@ enum Advice implements Event.Action {
 
   List<Offer> offersIn(ClusterStatus status) {
     return status.problems().stream()
-        .map(problem -> problem.subject() + ": " + problem.message() + "; " + problem.action())
+        .map(problem -> problem.subject() + ": " + ProblemText.of(problem))
         .flatMap(problem -> offerIn(problem).stream())
         .toList();
   }

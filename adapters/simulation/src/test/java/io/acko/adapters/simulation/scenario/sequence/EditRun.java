@@ -25,7 +25,6 @@ import io.acko.adapters.simulation.scenario.sequence.Failure.Requirement;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Actor;
 import io.acko.adapters.simulation.scenario.timeline.EventLogRecorder;
 import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
@@ -333,7 +332,7 @@ final class EditRun implements MeshListener {
   private boolean asksForMachines() {
     return env.kubernetes().nodes().size() < ClusterSpec.MAX_SIZE
         && cluster.status().problems().stream()
-            .map(Problem::action)
+            .map(problem -> problem.advice().text())
             .anyMatch(ASKS_FOR_MACHINES.asPredicate())
         && env.user().pods().stream().anyMatch(pod -> pod.pod().node().isEmpty());
   }
