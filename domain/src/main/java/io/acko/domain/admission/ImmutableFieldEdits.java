@@ -1,5 +1,6 @@
 package io.acko.domain.admission;
 
+import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.RejectionRules;
@@ -19,6 +20,7 @@ import io.acko.domain.state.topology.RackTopology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -41,15 +43,19 @@ public final class ImmutableFieldEdits {
     if (!RejectionRules.isImmutableFieldError(failure)) {
       return failure;
     }
-    List<String> edits =
+    List<Field> edits =
         RackTopology.of(decision.observed())
             .named(target.name())
             .filter(set -> !hasAcceptedTheseValues(decision, set))
             .map(set -> differences(decision.observed().spec(), set))
             .orElse(List.of());
-    return edits.isEmpty()
-        ? failure
-        : new Failure.Rejected(FailureReason.REJECTED_BY_API_SERVER, String.join(" | ", edits));
+    if (edits.isEmpty()) {
+      return failure;
+    }
+    return new Failure.Explained(
+        new Failure.Rejected(FailureReason.REJECTED_BY_API_SERVER, failure.message()),
+        edits.stream().map(edit -> edit.describe(target.name())).collect(Collectors.joining(" | ")),
+        Advice.of(edits.stream().map(Field::undo).collect(Collectors.joining(", and "))));
   }
 
   /** Returns whether every rack has a StatefulSet whose immutable fields agree with the spec. */
@@ -82,7 +88,7 @@ public final class ImmutableFieldEdits {
                         && apply.manifest().digest().equals(digest.get()));
   }
 
-  private static List<String> differences(ClusterSpec spec, RackStatefulSet set) {
+  private static List<Field> differences(ClusterSpec spec, RackStatefulSet set) {
     List<Field> fields = new ArrayList<>();
     fields.add(
         new Field(
@@ -90,10 +96,7 @@ public final class ImmutableFieldEdits {
             spec.pod().podManagementPolicy().text(),
             set.object().body().text("spec", "podManagementPolicy").orElse("OrderedReady")));
     spec.rack(set.id()).ifPresent(rack -> fields.addAll(storageFields(spec, rack, set)));
-    return fields.stream()
-        .filter(field -> !field.desired().equals(field.existing()))
-        .map(field -> field.describe(set))
-        .toList();
+    return fields.stream().filter(field -> !field.desired().equals(field.existing())).toList();
   }
 
   private static List<Field> storageFields(ClusterSpec spec, Rack rack, RackStatefulSet set) {
@@ -151,12 +154,16 @@ public final class ImmutableFieldEdits {
 
   /** A field's value in the spec and in the StatefulSet. An unset value is empty. */
   private record Field(String name, String desired, String existing) {
-    String describe(RackStatefulSet set) {
+    String undo() {
+      return existing.isEmpty() ? "remove " + name : "set " + name + " back to '" + existing + "'";
+    }
+
+    String describe(String set) {
       return "%s cannot be changed to '%s', because that is immutable in StatefulSet %s; %s"
           .formatted(
               name,
               desired,
-              set.name(),
+              set,
               existing.isEmpty() ? "remove that value" : "go back to '" + existing + "'");
     }
   }

@@ -62,6 +62,22 @@ public sealed interface Failure {
   /** A pod does not run; the message names the pod and the container. */
   record PodFailed(FailureReason reason, String message) implements Failure {}
 
+  /** The server in a database pod refuses to start with the desired configuration. */
+  record StartRejected(String pod, String message) implements Failure {
+    @Override
+    public FailureReason reason() {
+      return FailureReason.REJECTED_BY_AEROSPIKE;
+    }
+  }
+
+  /** A permanent failure whose message and advice say which field to correct, and how. */
+  record Explained(Failure cause, String message, Advice advice) implements Failure {
+    @Override
+    public FailureReason reason() {
+      return cause.reason();
+    }
+  }
+
   /** The pod that tests a change has failed or was refused, but a database pod might start. */
   record Inconclusive(FailureReason reason, String message) implements Failure {
     @Provisional

@@ -32,7 +32,7 @@ public enum FailureReason implements ApiEnum {
       FailureKind.PERMANENT,
       Subject.POD,
       "the Aerospike server rejects its configuration, at startup or in a dynamic update; the message quotes the server",
-      "correct spec.aerospikeConfig or the rack's override"),
+      "correct the setting that the server's error refers to"),
   IPV4_NOT_CONFIGURED(
       "IPv4NotConfigured",
       FailureKind.TRANSIENT,
@@ -181,7 +181,9 @@ public enum FailureReason implements ApiEnum {
       "a volume of a pod cannot be mounted",
       "check the pod's PVCs, Secrets and ConfigMaps, and find the volume in the pod's events",
       AdviceCommand.DESCRIBE_POD,
-      /* clusterAdvice= */ Advice.of("create the Secret or ConfigMap if one is missing, and otherwise correct the spec").or(LastResort.SKIP_PREFLIGHT)),
+      /* clusterAdvice= */ Advice.of(
+              "create the Secret or ConfigMap if one is missing, and otherwise correct the spec")
+          .or(LastResort.SKIP_PREFLIGHT)),
   CONTAINER_CRASHED(
       "ContainerCrashed",
       FailureKind.TRANSIENT,
@@ -197,7 +199,9 @@ public enum FailureReason implements ApiEnum {
       "a pod cannot be scheduled, or a container cannot be created",
       "read the details in the pod's events",
       AdviceCommand.DESCRIBE_POD,
-      /* clusterAdvice= */ Advice.of("create the Secret or ConfigMap if one is missing, and otherwise correct the spec").or(LastResort.SKIP_PREFLIGHT)),
+      /* clusterAdvice= */ Advice.of(
+              "create the Secret or ConfigMap if one is missing, and otherwise correct the spec")
+          .or(LastResort.SKIP_PREFLIGHT)),
   POD_NOT_CREATED(
       "PodNotCreated",
       FailureKind.TRANSIENT,

@@ -29,6 +29,7 @@ import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.lifecycle.DeletionPolicy;
 import io.acko.domain.reconcile.report.EventFactory;
 import io.acko.domain.reconcile.report.RefillEvents;
+import io.acko.domain.reconcile.report.RejectedSpec;
 import io.acko.domain.reconcile.report.RolloutEvents;
 import io.acko.domain.reconcile.report.StatusCalculator;
 import io.acko.domain.reconcile.report.StatusInput;
@@ -77,7 +78,8 @@ final class OutcomeEvaluator {
       ComputationCache cache) {
     Instant now = time.truncatedTo(ChronoUnit.MILLIS);
     ClusterResource resource = decision.observed().resource();
-    CircuitBreakerTransition transition = transition(decision, outcomes, now);
+    Optional<Failure> failure = failure(decision, outcomes);
+    CircuitBreakerTransition transition = transition(decision, outcomes, failure, now);
     List<ClusterEvent> events = events(decision, outcomes, transition, cache);
     WriteRetries retries = retries(decision, outcomes, transition.next(), now);
     if (decision.mode() instanceof ReconcileMode.Deleting(List<WaitReason> waits)
@@ -93,7 +95,7 @@ final class OutcomeEvaluator {
       return new ReconcileResult(
           events, deleting, List.of(), retries.nextAttempt(now).or(recheck), retries);
     }
-    StatusInput result = result(decision, outcomes, transition, retries, now, cache);
+    StatusInput result = result(decision, outcomes, failure, transition, retries, now, cache);
     ClusterStatus status = statusCalculator.calculate(result);
     // The start of a rolling restart precedes the event for its first pod.
     RolloutEvents.started(result, status).ifPresent(events::addFirst);
@@ -163,6 +165,7 @@ final class OutcomeEvaluator {
   private static StatusInput result(
       ReconcileDecision decision,
       List<StepOutcome> outcomes,
+      Optional<Failure> failure,
       CircuitBreakerTransition transition,
       WriteRetries retries,
       Instant now,
@@ -172,13 +175,13 @@ final class OutcomeEvaluator {
         decision.observed(),
         decision.specAccepted()
             && StepOutcomes.failure(counted)
-                .filter(failure -> failure.kind() == FailureKind.PERMANENT)
+                .filter(one -> one.kind() == FailureKind.PERMANENT)
                 .isEmpty(),
         withDeferredSteps(decision.mode(), counted),
         hasChanges(decision, outcomes),
         StepOutcomes.removedPod(decision, outcomes),
         protectionFailure(decision, outcomes),
-        failure(decision.mode(), counted),
+        failure,
         transition.next(),
         stateToPersist(decision, outcomes, transition.next()),
         decision.warnings(),
@@ -188,13 +191,18 @@ final class OutcomeEvaluator {
         PdbClosingCheck.result(decision, outcomes));
   }
 
-  private static Optional<Failure> failure(ReconcileMode mode, List<StepOutcome> outcomes) {
-    return switch (mode) {
-      case ReconcileMode.Invalid(Failure failure) -> Optional.of(failure);
-      case ReconcileMode.Active _ -> StepOutcomes.failure(outcomes);
-      case ReconcileMode.Deleting _, ReconcileMode.Paused _, ReconcileMode.BreakerBlocked _ ->
-          Optional.empty();
-    };
+  /** Returns what has kept this reconcile from applying the spec, as the user will read it. */
+  private static Optional<Failure> failure(ReconcileDecision decision, List<StepOutcome> outcomes) {
+    Optional<Failure> found =
+        switch (decision.mode()) {
+          case ReconcileMode.Invalid(Failure failure) -> Optional.of(failure);
+          case ReconcileMode.Active _ ->
+              StepOutcomes.failure(StepOutcomes.withoutMonitoring(decision, outcomes));
+          case ReconcileMode.Deleting _, ReconcileMode.Paused _, ReconcileMode.BreakerBlocked _ ->
+              Optional.empty();
+        };
+    return found.map(
+        one -> RejectedSpec.explain(decision.observed().resource(), decision.warnings(), one));
   }
 
   private static PersistedOperatorState stateToPersist(
@@ -323,18 +331,20 @@ final class OutcomeEvaluator {
   }
 
   private CircuitBreakerTransition transition(
-      ReconcileDecision decision, List<StepOutcome> outcomes, Instant now) {
+      ReconcileDecision decision,
+      List<StepOutcome> outcomes,
+      Optional<Failure> failure,
+      Instant now) {
     CircuitBreaker breaker = decision.breaker();
     CircuitBreakerConfig config =
         ReconcilePlanner.breakerConfig(decision.observed().resource(), defaultConfig);
     return switch (decision.mode()) {
       case ReconcileMode.Deleting _, ReconcileMode.Paused _, ReconcileMode.BreakerBlocked _ ->
           CircuitBreakerTransition.to(breaker);
-      case ReconcileMode.Invalid(Failure failure) ->
-          breaker.failed(breaker.input(), failure, now, config);
+      case ReconcileMode.Invalid _ ->
+          breaker.failed(breaker.input(), failure.orElseThrow(), now, config);
       case ReconcileMode.Active(List<WaitReason> waits) -> {
         List<StepOutcome> counted = StepOutcomes.withoutMonitoring(decision, outcomes);
-        Optional<Failure> failure = StepOutcomes.failure(counted);
         if (failure.isPresent()) {
           yield afterFailedWrite(decision, outcomes, failure.get(), config, now);
         }

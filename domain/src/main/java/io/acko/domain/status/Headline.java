@@ -218,6 +218,11 @@ public record Headline(State state, List<Problem> shown, String message, String 
     if (shown.contains(problem) || problem.is(Category.FEWER_REPLICAS)) {
       return true;
     }
+    // The message of a rejected spec names the field that a validation warning points to. Any other
+    // warning can wait until the spec is corrected.
+    if (problem.is(Category.SPEC_WARNING)) {
+      return shown.stream().anyMatch(one -> one.reason() == Reason.PERMANENT_ERROR);
+    }
     boolean delaysChange =
         problem.condition() == ConditionType.DISRUPTION_BLOCKED
             && problem.reason() != Reason.EVICTION_WOULD_LOSE_DATA;

@@ -62,6 +62,8 @@ class ImmutableFieldEditsTest {
         .contains(FailureReason.REJECTED_BY_API_SERVER);
     assertThat(status.breaker().message())
         .contains("spec.podSpec.podManagementPolicy", "to 'OrderedReady'", "go back to 'Parallel'");
+    assertThat(status.problems().getFirst().advice().action())
+        .isEqualTo("set spec.podSpec.podManagementPolicy back to 'Parallel'");
     assertThat(status.acceptedSpec()).isEmpty();
   }
 

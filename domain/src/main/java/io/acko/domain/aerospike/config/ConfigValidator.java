@@ -61,6 +61,11 @@ public record ConfigValidator(ClusterSpec spec, List<ConfigValidationResult> res
    * Converts a path in a rack's effective configuration to the path where the user set the value.
    */
   public String path(int rack, String path) {
+    return path(spec, rack, path);
+  }
+
+  /** Like {@link #path(int, String)}, without validating the configuration. */
+  public static String path(ClusterSpec spec, int rack, String path) {
     JsonObject cluster = spec.aerospikeConfig().orElse(JsonObject.EMPTY);
     Rack one = spec.racks().get(rack);
     return isSetByRack(one.aerospikeConfig(), cluster, path)

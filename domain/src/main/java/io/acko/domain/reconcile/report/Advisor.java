@@ -1,6 +1,8 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.failure.Advice;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
@@ -19,6 +21,8 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>The user has already made the edit that ends the problem. The advice is then to wait, or to
  *       remove what holds the edit up: see {@link PendingCures}.
+ *   <li>A pod fails because its server rejects the spec. The advice names the setting: see {@link
+ *       RejectedSpec}.
  *   <li>The problem is a consequence of another one, such as an outage that a crashing pod causes.
  *       It gets the advice of its cause, so that the user does not see conflicting actions.
  *   <li>More room would end the problem. All such problems get one edit: see {@link RoomAdvice}.
@@ -62,6 +66,7 @@ final class Advisor {
 
   private Advice advice(Problem problem) {
     return pendingEditOfPod(problem)
+        .or(() -> rejectedSetting(problem))
         .or(() -> cause(problem).map(this::advice))
         .or(() -> health.service().room(problem))
         .orElse(problem.advice());
@@ -72,6 +77,20 @@ final class Advisor {
         ? PendingCures.ofPod(
             problem.reason(), problem.subjects(), input.inEffect(), input.observed().spec())
         : Optional.empty();
+  }
+
+  private Optional<Advice> rejectedSetting(Problem problem) {
+    if (!problem.is(Category.POD) && problem.reason() != Reason.RESTART_FAILED) {
+      return Optional.empty();
+    }
+    ObservedCluster observed = input.observed();
+    return problem.subjects().stream()
+        .flatMap(name -> observed.pod(name).stream())
+        .flatMap(pod -> PodFailures.rejection(observed, pod).stream())
+        .findFirst()
+        .map(
+            failure ->
+                RejectedSpec.explain(observed.resource(), input.warnings(), failure).advice());
   }
 
   private Optional<Problem> cause(Problem problem) {

@@ -242,13 +242,8 @@ final class ChangeProblems {
    * problem's subject, so that the operator can retry as soon as the pod recovers.
    */
   private static Problem breakerOpen(StatusInput input, BreakerOpenState open) {
-    Optional<Failure> opener = Optional.of(new Failure.PodFailed(open.reason(), open.message()));
     String pod =
-        input.observed().pods().stream()
-            .filter(candidate -> PodFailures.rejection(input.observed(), candidate).equals(opener))
-            .map(ObservedPod::name)
-            .findFirst()
-            .orElseGet(() -> formerSubject(input));
+        input.failure().flatMap(ChangeProblems::failedPod).orElseGet(() -> formerSubject(input));
     Reason reason =
         switch (open.cause()) {
           case PERMANENT_ERROR -> Reason.PERMANENT_ERROR;
@@ -256,6 +251,12 @@ final class ChangeProblems {
         };
     return new Problem(
         reason, pod, open.message(), lastFailureAdvice(input, Category.BREAKER_OPEN));
+  }
+
+  private static Optional<String> failedPod(Failure failure) {
+    return failure instanceof Failure.Explained(Failure.StartRejected(String pod, _), _, _)
+        ? Optional.of(pod)
+        : Optional.empty();
   }
 
   /**

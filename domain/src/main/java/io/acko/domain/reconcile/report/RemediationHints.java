@@ -4,6 +4,7 @@ import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.ForceRetryAnnotation;
+import io.acko.domain.failure.FailureKind;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.ClusterKey;
@@ -18,10 +19,9 @@ public final class RemediationHints {
   /** Returns the message for an open circuit breaker: cause, remedy and how to retry. */
   static String breakerOpen(
       String failure, FailureReason reason, Instant nextTrial, ClusterKey key) {
-    return failure
-        + ". "
-        + forCluster(reason)
+    return withRemedy(failure, reason)
         + " Retries are suspended until "
+        + (reason.kind() == FailureKind.PERMANENT ? "the spec changes, or until " : "")
         + nextTrial.truncatedTo(ChronoUnit.SECONDS)
         + "; to retry now, run: "
         + forceCommand(key);
@@ -29,6 +29,14 @@ public final class RemediationHints {
 
   static String breakerOpen(BreakerOpenState open, ClusterKey key) {
     return breakerOpen(open.message(), open.reason(), open.nextTrial(), key);
+  }
+
+  /**
+   * Returns the message of a cluster's failure and its remedy, as sentences. The message of a
+   * permanent failure includes the remedy already: see {@link RejectedSpec}.
+   */
+  public static String withRemedy(String failure, FailureReason reason) {
+    return failure + (reason.kind() == FailureKind.PERMANENT ? "." : ". " + forCluster(reason));
   }
 
   /**

@@ -27,8 +27,7 @@ public final class PodFailures {
         .filter(_ -> hasRevision(pod, observed.spec(), observed.names()) && !hasRun(observed, pod))
         .map(
             problem ->
-                new Failure.PodFailed(
-                    problem.reason(), "Pod " + pod.name() + ": " + problem.text()));
+                new Failure.StartRejected(pod.name(), "Pod " + pod.name() + ": " + problem.text()));
   }
 
   /**

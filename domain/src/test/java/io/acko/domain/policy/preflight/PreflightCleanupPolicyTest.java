@@ -59,7 +59,8 @@ class PreflightCleanupPolicyTest {
     test.withPod(noSecret).reconcile();
 
     assertThat(test.steps()).isEmpty();
-    assertThat(test.cluster.status().problem(Reason.RECONCILE_ERROR).orElseThrow().action())
+    assertThat(
+            test.cluster.status().problem(Reason.RECONCILE_ERROR).orElseThrow().advice().action())
         .startsWith("create the Secret");
   }
 

@@ -323,6 +323,7 @@ class DynamicConfigPolicyTest {
     assertThat(cluster.status().breaker().opening().orElseThrow().reason())
         .isEqualTo(FailureReason.REJECTED_BY_AEROSPIKE);
     assertThat(cluster.status().breaker().message())
+        .startsWith("spec.aerospikeConfig.service.proto-fd-max is 20000, which the server rejects")
         .contains("demo-0-1 did not apply proto-fd-max 20000")
         .doesNotContain("demo-0-0", "demo-0-2");
     assertThat(cluster.status().condition(ConditionType.DYNAMIC_CONFIG_DEGRADED)).isEmpty();

@@ -87,11 +87,10 @@ final class ForceRetryWaiter {
       return ": " + cause + ". The failure is transient, so the operator keeps retrying.";
     }
     BreakerOpenState open = breaker.opening().get();
-    return " (%s): %s. %s The circuit breaker is open; the next trial is %s."
+    return " (%s): %s The circuit breaker is open; the next trial is %s."
         .formatted(
             open.cause().text(),
-            cause,
-            RemediationHints.forCluster(open.reason()),
+            RemediationHints.withRemedy(cause, open.reason()),
             RelativeTime.of(open.nextTrial(), time.now()));
   }
 }

@@ -176,15 +176,23 @@ public final class StatusPrinter {
                   + " consecutive failures"
                   + closed.nextAttempt().map(at -> ", next attempt " + age(at)).orElse("");
           case BreakerOpenState open ->
-              "OPEN since %s (%s), next trial %s; to retry now: acko force-reconcile %s -n %s"
+              "OPEN since %s (%s), next trial %s; %s"
                   .formatted(
                       age(open.since()),
                       open.reason().text(),
                       age(open.nextTrial()),
-                      name(),
-                      namespace());
+                      howToClose(open));
           case BreakerHalfOpenState _ -> "HALFOPEN, a trial reconcile is in progress";
         });
+  }
+
+  /** A forced retry is not offered after a permanent failure, because it would fail again. */
+  private String howToClose(BreakerOpenState open) {
+    return switch (open.cause()) {
+      case PERMANENT_ERROR -> "a spec change closes it";
+      case CONSECUTIVE_FAILURES ->
+          "to retry now: acko force-reconcile %s -n %s".formatted(name(), namespace());
+    };
   }
 
   /** Prints the destructive ways out. */

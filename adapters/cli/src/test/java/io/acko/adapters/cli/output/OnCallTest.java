@@ -57,7 +57,9 @@ class OnCallTest {
     create(2);
     apply(spec -> spec.enterprise(true));
 
-    assertThat(head()).contains("Degraded", "breaker open", "xdr", SAFE, "correct the spec");
+    assertThat(head())
+        .contains(
+            "Degraded", "breaker open", "xdr", SAFE, "correct spec.aerospikeConfig.xdr: remove it");
   }
 
   @Test
@@ -76,7 +78,8 @@ class OnCallTest {
                 });
     apply(spec -> spec.protoFdMax(20_000));
 
-    assertThat(head()).contains("directory", SAFE, "correct spec.aerospikeConfig");
+    assertThat(head())
+        .contains("directory", SAFE, "set spec.aerospikeConfig.service.proto-fd-max back to");
   }
 
   @Test

@@ -80,7 +80,7 @@ class PreflightTest {
     apply();
 
     assertThat(cluster.status().breaker().state()).isInstanceOf(BreakerOpenState.class);
-    assertThat(cluster.status().lastReconcileError()).contains("Preflight failed", "CRITICAL");
+    assertThat(cluster.status().breaker().message()).contains("Preflight failed", "CRITICAL");
     assertThat(readyPods()).isEqualTo(original);
 
     cluster.forceRetry();
@@ -109,7 +109,9 @@ class PreflightTest {
     cluster.edit(spec -> spec.override(spec.build().overlaidBy(unknown)));
     cluster.advance(SETTLE_TIME);
 
-    assertThat(cluster.status().lastReconcileError()).contains("Preflight failed", "new-limit");
+    assertThat(cluster.status().lastReconcileError())
+        .startsWith("spec.aerospikeConfig.mod-lua.new-limit is '4'")
+        .contains("Preflight failed");
     assertThat(cluster.events("PermanentError")).hasSize(1);
     assertThat(readyPods()).isEqualTo(upgraded);
   }

@@ -12,7 +12,7 @@ status:
     - reason: PermanentError
       severity: warning
       message: "spec.aerospikeConfig.xdr: 'xdr' is Enterprise-only, and a Community Edition server fails to start with it; remove it"
-      action: correct the spec; the operator then retries immediately
+      action: "correct spec.aerospikeConfig.xdr: remove it"
     - {reason: OOMKilled, severity: warning, subject: demo-0-2, message: "demo-0-2: OOMKilled: aerospike-server", action: raise the memory limit}
     - {reason: MemberLeft, severity: warning, subject: demo-0-2, message: demo-0-2 has left the Aerospike cluster, action: raise the memory limit}
   namespaces:
