@@ -101,19 +101,22 @@ class PvcEndToEndTest {
   }
 
   @Test
-void usesRoomOfLargerVolumeWithoutExpansion(ControlPlane controlPlane) {
-try (OperatorFixture rig = new OperatorFixture(controlPlane); Volumes volumes = new Volumes(rig, false, "10Gi")) {
-rig.applyText(yaml(volumes, 3, "1Gi", false));
-rig.awaitPhase(NAME, "Completed");
-await("bound PVCs").atMost(OperatorFixture.TIMEOUT).until(() -> areBound(rig));
+  void usesRoomOfLargerVolumeWithoutExpansion(ControlPlane controlPlane) {
+    try (OperatorFixture rig = new OperatorFixture(controlPlane);
+        Volumes volumes = new Volumes(rig, false, "10Gi")) {
+      rig.applyText(yaml(volumes, 3, "1Gi", false));
+      rig.awaitPhase(NAME, "Completed");
+      await("bound PVCs").atMost(OperatorFixture.TIMEOUT).until(() -> areBound(rig));
 
-rig.applyText(yaml(volumes, 3, "2Gi", false));
+      rig.applyText(yaml(volumes, 3, "2Gi", false));
 
-rig.awaitStatus(NAME, "completion", r -> r.isConverged(NAME));
-assertThat(requested(rig)).containsOnly("1Gi");
-} }
+      rig.awaitStatus(NAME, "completion", r -> r.isConverged(NAME));
+      assertThat(requested(rig)).containsOnly("1Gi");
+    }
+  }
 
-@Test void retainedPvcsAreReusedByNextCluster(ControlPlane controlPlane) {
+  @Test
+  void retainedPvcsAreReusedByNextCluster(ControlPlane controlPlane) {
     try (OperatorFixture rig = new OperatorFixture(controlPlane);
         Volumes volumes = new Volumes(rig, true)) {
       rig.applyText(yaml(volumes, 3, "1Gi", false));
@@ -168,9 +171,10 @@ assertThat(requested(rig)).containsOnly("1Gi");
   }
 
   private static boolean areBound(OperatorFixture rig) {
-return claims(rig).stream().allMatch(claim -> "Bound".equals(claim.getStatus().getPhase())); }
+    return claims(rig).stream().allMatch(claim -> "Bound".equals(claim.getStatus().getPhase()));
+  }
 
-private static List<String> requested(OperatorFixture rig) {
+  private static List<String> requested(OperatorFixture rig) {
     return claims(rig).stream()
         .map(claim -> claim.getSpec().getResources().getRequests().get("storage").toString())
         .toList();
@@ -220,9 +224,11 @@ private static List<String> requested(OperatorFixture rig) {
     private final StorageClass storageClass;
 
     /** Creates volumes that are exactly as large as the first PVCs request. */
-Volumes(OperatorFixture rig, boolean grows) { this(rig, grows, "1Gi"); }
+    Volumes(OperatorFixture rig, boolean grows) {
+      this(rig, grows, "1Gi");
+    }
 
-Volumes(OperatorFixture rig, boolean grows, String capacity) {
+    Volumes(OperatorFixture rig, boolean grows, String capacity) {
       this.rig = rig;
       name = rig.namespace.name();
       storageClass =

@@ -261,7 +261,7 @@ final class JobAttemptPolicy {
     return breaker.isClean()
         ? message
         : "%s. The last attempt failed: %s. %s"
-            .formatted(withoutPeriod(message), withoutPeriod(breaker.message()), outlook(breaker));
+            .formatted(message, breaker.message(), outlook(breaker));
   }
 
   /** Returns what to do about a failure that is being retried, and how long the retries go on. */
@@ -553,7 +553,7 @@ final class JobAttemptPolicy {
     String message =
         "%s. Failure %d%s; the next attempt is at %s. %s"
             .formatted(
-                withoutPeriod(breaker.message()),
+                breaker.message(),
                 breaker.state().failures(),
                 reason.map(one -> " (" + one.text() + ")").orElse(""),
                 next.truncatedTo(ChronoUnit.SECONDS),
@@ -572,7 +572,7 @@ final class JobAttemptPolicy {
     return new JobProgress(
         JobProgress.State.FAILED,
         reason.map(FailureReason::text).orElse(ATTEMPT_FAILED),
-        withoutPeriod(breaker.message()) + ". " + remedy(reason, why),
+        breaker.message() + ". " + remedy(reason, why),
         idle(breaker),
         cleanUp(),
         Requeue.ON_CHANGE);
@@ -657,10 +657,6 @@ final class JobAttemptPolicy {
       ClusterEvent.Severity severity, String reason, String message, int number) {
     String dedupKey = reason + "/" + owner.generation() + "/" + number;
     return new BackupWrite.RecordEvent(new ClusterEvent(severity, reason, message, dedupKey));
-  }
-
-  private static String withoutPeriod(String text) {
-    return text.replaceFirst("\\.$", "");
   }
 
   private static boolean hasEnded(JsonObject pod) {

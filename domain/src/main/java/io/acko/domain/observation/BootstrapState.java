@@ -134,7 +134,7 @@ public record BootstrapState(
   private static BootstrapState completed(BackupStatus restore, BootstrapSettings settings) {
     return restore
         .backup()
-        .map(_ -> ended("Restored", restore.detail().replaceFirst("^: ", "")))
+        .map(_ -> ended("Restored", restore.message()))
         .orElseGet(
             () ->
                 ended(
@@ -167,7 +167,7 @@ public record BootstrapState(
       return new BootstrapState(
           Stage.FAILED,
           "BootstrapFailed",
-          name + " has failed" + detail.replaceFirst("\\.$", ""),
+          name + " has failed" + detail,
           List.of(
               new LastResort(
                   "keep the present data",

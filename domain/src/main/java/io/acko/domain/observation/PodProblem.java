@@ -17,9 +17,13 @@ import java.util.regex.Pattern;
  * @param cause the reason that the status shows. It can be more precise than {@code reason}, which
  *     the circuit breaker uses
  * @param container empty if the problem concerns the whole pod
- * @param text one line that names the state, the container and the cause
+ * @param state the reason that Kubernetes gives, such as {@code Evicted}; empty if there is none
+ * @param detail one line that names the container and the cause; may be empty
  */
-public record PodProblem(FailureReason reason, Reason cause, String container, String text) {
+public record PodProblem(
+    FailureReason reason, Reason cause, String container, String state, String detail) {
+  /** The state of a container that has failed, and that the kubelet starts again. */
+  public static final String CRASH_LOOP = "CrashLoopBackOff";
 
   /** The first line of the termination message if the server has never started in this pod. */
   public static final String NEVER_STARTED = "The server has never started in this pod.";
@@ -40,7 +44,8 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
       new PodProblem(
           FailureReason.MOUNT_FAILED,
           "",
-          "ContainerCreating: no container has started within "
+          "ContainerCreating",
+          "no container has started within "
               + MOUNT_TIMEOUT.toMinutes()
               + " minutes, most likely because a volume cannot be mounted");
 
@@ -61,8 +66,7 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
           ObjectNames.SCRAPE_CONTAINER);
 
   private static final Pattern MOUNT = Pattern.compile("(?i)mount|subPath");
-  private static final Pattern MISSING_OBJECT =
-      Pattern.compile("^CreateContainerConfigError: .*(not found|couldn't find key)");
+  private static final Pattern MISSING_OBJECT = Pattern.compile("not found|couldn't find key");
   private static final Pattern LOG_PREFIX =
       Pattern.compile("^.*?(?=(CRITICAL|WARNING|INFO|DEBUG|DETAIL) \\([\\w-]+\\): )");
 
@@ -88,7 +92,11 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
 
   /** Creates a problem for which the status shows the same reason that the circuit breaker gets. */
   public PodProblem(FailureReason reason, String container, String text) {
-    this(reason, Reason.of(reason.text()).orElseThrow(), container, text);
+    this(reason, container, /* state= */ "", text);
+  }
+
+  private PodProblem(FailureReason reason, String container, String state, String detail) {
+    this(reason, Reason.of(reason.text()).orElseThrow(), container, state, detail);
   }
 
   /** A problem of the whole pod, such as {@code Unschedulable} or {@code Evicted}. */
@@ -96,7 +104,8 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
     return new PodProblem(
         FailureReason.POD_NOT_STARTED,
         "",
-        line(reason, "", SCHEDULER_ATTEMPTS.matcher(message).replaceFirst("")));
+        reason,
+        line("", SCHEDULER_ATTEMPTS.matcher(message).replaceFirst("")));
   }
 
   /** The problem of a pod that has IP addresses, but no address that Community Edition can use. */
@@ -123,11 +132,12 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
           new PodProblem(
               FailureReason.IMAGE_PULL_FAILED,
               container,
-              line("ImagePullBackOff", container, "cannot pull image " + image)));
+              "ImagePullBackOff",
+              line(container, "cannot pull image " + image)));
     }
     FailureReason cause =
         reason.contains("Image") ? FailureReason.IMAGE_PULL_FAILED : startFailure(message);
-    return Optional.of(new PodProblem(cause, container, line(reason, container, message)));
+    return Optional.of(new PodProblem(cause, container, reason, line(container, message)));
   }
 
   /**
@@ -140,10 +150,10 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
       String container, String reason, int exitCode, String message) {
     String where = container + ", exit code " + exitCode;
     if (reason.equals("OOMKilled")) {
-      return new PodProblem(FailureReason.OOM_KILLED, container, line(reason, where, ""));
+      return new PodProblem(FailureReason.OOM_KILLED, container, reason, where);
     }
     if (reason.equals("StartError") || reason.equals("ContainerCannotRun")) {
-      return new PodProblem(startFailure(message), container, line(reason, where, message));
+      return new PodProblem(startFailure(message), container, reason, line(where, message));
     }
     // After a reboot, containerd reports Unknown with exit code 255.
     if (reason.equals("Unknown") || reason.equals("ContainerStatusUnknown")) {
@@ -151,22 +161,21 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
           FailureReason.CONTAINER_CRASHED,
           Reason.NODE_RESTARTED,
           container,
+          /* state= */ "",
           "its Kubernetes node or the container runtime has restarted");
     }
     // A killed process logs no cause.
     if (exitCode == KILLED) {
       return new PodProblem(
-          FailureReason.CONTAINER_CRASHED,
-          Reason.CONTAINER_KILLED,
-          container,
-          line("Killed", where, ""));
+          FailureReason.CONTAINER_CRASHED, Reason.CONTAINER_KILLED, container, "Killed", where);
     }
     // The output of a user's container may contain secrets.
     String cause = QUOTED.contains(container) ? cause(message) : "";
-    String text = "CrashLoopBackOff: " + where + (cause.isEmpty() ? "" : ": " + cause);
+    String detail = joined(where, cause);
     Optional<Reason> known = StartFailures.in(cause);
     if (known.isPresent()) {
-      return new PodProblem(FailureReason.CONTAINER_CRASHED, known.get(), container, text);
+      return new PodProblem(
+          FailureReason.CONTAINER_CRASHED, known.get(), container, CRASH_LOOP, detail);
     }
     // The server counts as having rejected its configuration only if it has never started in this
     // pod, and its CRITICAL error does not depend on the environment.
@@ -178,7 +187,8 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
     return new PodProblem(
         rejected ? FailureReason.REJECTED_BY_AEROSPIKE : FailureReason.CONTAINER_CRASHED,
         container,
-        text);
+        CRASH_LOOP,
+        detail);
   }
 
   /**
@@ -197,7 +207,25 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
 
   /** Returns whether the kubelet waits for a Secret, a ConfigMap or a key, which the text names. */
   public boolean namesMissingObject() {
-    return MISSING_OBJECT.matcher(text).find();
+    return lacksContainerConfig() && MISSING_OBJECT.matcher(detail).find();
+  }
+
+  /** Returns whether the kubelet cannot assemble the container's environment or settings. */
+  public boolean lacksContainerConfig() {
+    return state.equals("CreateContainerConfigError");
+  }
+
+  /**
+   * Returns whether the kubelet has rejected the pod, with a reason such as {@code OutOfmemory}, or
+   * evicted it, because its Kubernetes node is full.
+   */
+  public boolean showsFullNode() {
+    return state.startsWith("OutOf") || (state.equals("Evicted") && detail.startsWith("The node"));
+  }
+
+  /** Returns one line that names the state, the container and the cause. */
+  public String text() {
+    return joined(state, detail);
   }
 
   /** Returns whether the server's stored data could be the cause of a problem with this reason. */
@@ -246,10 +274,12 @@ public record PodProblem(FailureReason reason, Reason cause, String container, S
         : lines.getLast();
   }
 
-  private static String line(String reason, String where, String message) {
-    return reason
-        + (where.isEmpty() ? "" : ": " + where)
-        + (message.isBlank() ? "" : ": " + shorten(message));
+  private static String line(String where, String message) {
+    return joined(where, shorten(message));
+  }
+
+  private static String joined(String first, String second) {
+    return first + (first.isEmpty() || second.isEmpty() ? "" : ": ") + second;
   }
 
   private static String shorten(String text) {

@@ -80,7 +80,7 @@ final class OutcomeEvaluator {
     ClusterResource resource = decision.observed().resource();
     Optional<Failure> failure = failure(decision, outcomes);
     CircuitBreakerTransition transition = transition(decision, outcomes, failure, now);
-    List<ClusterEvent> events = events(decision, outcomes, transition, cache);
+    List<ClusterEvent> events = events(decision, outcomes, failure, transition, cache);
     WriteRetries retries = retries(decision, outcomes, transition.next(), now);
     if (decision.mode() instanceof ReconcileMode.Deleting(List<WaitReason> waits)
         && !DeletionPolicy.keepsRunning(decision.observed())) {
@@ -436,12 +436,13 @@ final class OutcomeEvaluator {
   private static List<ClusterEvent> events(
       ReconcileDecision decision,
       List<StepOutcome> outcomes,
+      Optional<Failure> failure,
       CircuitBreakerTransition transition,
       ComputationCache cache) {
     List<ClusterEvent> events = new ArrayList<>();
     ClusterResource resource = decision.observed().resource();
     String input = decision.breaker().input().text();
-    Optional<Failure> failure = failure(decision.mode(), outcomes);
+
     for (CircuitBreakerEvent event : decision.events()) {
       events.add(EventFactory.of(event, resource, input, failure));
     }

@@ -52,6 +52,11 @@ public record BackupStatus(
     return conditions.stream().filter(one -> one.type() == ConditionType.READY).findAny();
   }
 
+  /** Returns the message of the {@code Ready} condition; the empty string if there is none. */
+  public String message() {
+    return ready().map(Condition::message).orElse("");
+  }
+
   /**
    * Returns {@code ": "} and the message of the {@code Ready} condition, to be appended to the
    * message of another resource. Returns the empty string if there is no such condition.

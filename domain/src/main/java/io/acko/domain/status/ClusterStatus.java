@@ -5,6 +5,7 @@ import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.TemplateSnapshot;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -73,6 +74,9 @@ public record ClusterStatus(
   /** The status before the first write. */
   public static final ClusterStatus NONE = builder().build();
 
+  /** The size limit of {@code phaseReason}, which is a column of {@code kubectl get}. */
+  public static final int PHASE_REASON_BYTES = 256;
+
   public ClusterStatus {
     conditions = ImmutableSortedMap.copyOf(conditions);
     members = ImmutableSortedMap.copyOf(members);
@@ -82,6 +86,19 @@ public record ClusterStatus(
     namespaces = ImmutableSortedMap.copyOf(namespaces);
     problems = List.copyOf(problems);
     copies = ImmutableSortedMap.copyOf(copies);
+  }
+
+  /**
+   * Returns {@code phaseReason}. If that is so long that it may have been truncated, returns the
+   * message of the condition {@code Reconciling}, which starts with the whole text.
+   */
+  public String wholePhaseReason() {
+    // A truncation can leave unused the bytes of one character, which has up to four.
+    boolean isFull = phaseReason.getBytes(StandardCharsets.UTF_8).length > PHASE_REASON_BYTES - 4;
+    return condition(ConditionType.RECONCILING)
+        .filter(_ -> isFull)
+        .map(Condition::message)
+        .orElse(phaseReason);
   }
 
   /** Returns the most severe problem with this reason. */

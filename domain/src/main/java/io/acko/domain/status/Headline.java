@@ -62,7 +62,11 @@ public record Headline(State state, List<Problem> shown, String message, String 
           status.phaseReason(),
           data(status));
     }
-    Optional<Problem> cause = urgent.stream().filter(Problem::concernsPod).findFirst();
+
+    Optional<Problem> cause =
+        urgent.stream()
+            .filter(one -> one.concernsPod() || one.reason() == Reason.STATEFUL_SET_SCALED_DOWN)
+            .findFirst();
     Problem first = first(urgent, status);
     List<Problem> shown =
         cause.isPresent() && (first.is(Category.DATA_LOSS) || first.is(Category.DATA_UNAVAILABLE))

@@ -22,11 +22,13 @@ public record Problem(
     Reason reason, Severity severity, String subject, String message, Advice advice) {
 
   /**
-   * Most severe first. A past data loss comes after the other warnings, because it is reported for
-   * a day and must not hide a new problem.
+   * Most severe first. Among equally severe problems, one that stops the service comes first,
+   * because clients wait for its action. A past data loss comes after the other warnings, because
+   * it is reported for a day and must not hide a new problem.
    */
   public static final Comparator<Problem> BY_URGENCY =
       Comparator.comparing(Problem::severity)
+          .thenComparing(problem -> !problem.stopsService())
           .thenComparing(
               problem -> problem.is(Category.DATA_LOSS) && problem.severity == Severity.WARNING)
           .thenComparing(Problem::reason)
@@ -87,6 +89,16 @@ public record Problem(
 
   public boolean needsPerson() {
     return severity != Severity.INFO;
+  }
+
+  /** Returns whether clients cannot connect, read or write until a person acts. */
+  private boolean stopsService() {
+    return needsPerson()
+        && (is(Category.DATA_UNAVAILABLE)
+            || is(Category.STOP_WRITES)
+            || is(Category.CONNECTIONS)
+            || reason == Reason.CLUSTER_NOT_FORMING
+            || reason == Reason.SERVER_CLOSES_CONNECTIONS);
   }
 
   /** Returns whether more room in the Aerospike namespace would end the problem. */

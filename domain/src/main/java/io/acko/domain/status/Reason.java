@@ -454,6 +454,11 @@ public enum Reason implements ApiEnum {
       Category.POD,
       "a pod waits for a Kubernetes node, a volume or the deletion of an earlier object",
       "fix the cause in the message"),
+  STATEFUL_SET_SCALED_DOWN(
+      "StatefulSetScaledDown",
+      Category.OTHER,
+      "something other than the operator has scaled a StatefulSet down; this is reported until its pods are back",
+      "stop the autoscaler, downscaler or GitOps tool that scales the StatefulSet down; to stop the cluster, set spec.lifecycle.hibernated to true"),
   MEMBER_UNREACHABLE(
       "MemberUnreachable",
       Category.MEMBER,
@@ -625,10 +630,10 @@ public enum Reason implements ApiEnum {
       "the newest backup may lack records that an earlier one has, so retention deletes nothing",
       "restore the missing records, and take a new backup",
       new LastResort(
-              "if the data is right, confirm the backup",
-              "retention can then delete the earlier backups"), new LastResort(
-              "list a cache in spec.lifecycle.cacheNamespaces",
-              "its records are no longer protected")),
+          "if the data is right, confirm the backup",
+          "retention can then delete the earlier backups"),
+      new LastResort(
+          "list a cache in spec.lifecycle.cacheNamespaces", "its records are no longer protected")),
   BACKUP_FAILED(
       "BackupFailed",
       Category.OTHER,

@@ -11,6 +11,10 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.storage.ReplicatedStorage;
+import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Condition;
+import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Headline;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.util.List;
@@ -33,6 +37,34 @@ class MissingDataFilesTest {
     assertThat(outage().message()).contains("data file", "demo-0-0, demo-0-1, demo-0-2");
     assertThat(FullText.of(outage().advice())).contains("delete the PVCs", "give up every record");
     assertThat(cluster.status().problem(Reason.RECORDS_MAY_BE_LOST)).isPresent();
+  }
+
+  @Test
+  void outageAndItsWayOutComeBeforeTheLoss() {
+    cluster.reconcile();
+    cluster.pod("demo-0-1").server(ServerContainerState.ABSENT).unreachable();
+    cluster.reconcile();
+    waitWithoutData("demo-0-1");
+    waitWithoutData("demo-0-2");
+    cluster.pod("demo-0-0").responses().set("statistics/cluster_is_member", "false");
+    cluster.reconcile();
+
+    ClusterStatus status = cluster.status();
+    String wayOut = outage().advice().text();
+    assertThat(status.problems())
+        .extracting(Problem::reason)
+        .startsWith(Reason.CLUSTER_INCOMPLETE, Reason.RECORDS_MAY_BE_LOST)
+        .contains(Reason.MEMBER_LEFT, Reason.MEMBER_UNREACHABLE);
+    assertThat(status.problems())
+        .filteredOn(Problem::needsPerson)
+        .extracting(problem -> problem.advice().text())
+        .containsOnly(wayOut);
+    assertThat(status.problem(Reason.MEMBER_LEFT).orElseThrow().advice().lastResorts()).isEmpty();
+    assertThat(Headline.of(status).text()).startsWith(outage().message()).endsWith(wayOut);
+    assertThat(Headline.of(status).data()).contains("RECORDS MAY BE LOST");
+    Condition atRisk = status.trueCondition(ConditionType.DATA_AT_RISK).orElseThrow();
+    assertThat(atRisk.reason()).isEqualTo("RecordsMayBeLost");
+    assertThat(atRisk.message()).startsWith(outage().message()).contains(wayOut, "may be lost");
   }
 
   @Test

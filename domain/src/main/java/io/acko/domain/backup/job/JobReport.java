@@ -93,8 +93,12 @@ public final class JobReport {
     return Optional.of(failed(reason, words[1]));
   }
 
+  /**
+   * Returns a failure. Its message often ends with a quotation from absctl, the store or the
+   * kubelet, whose full stop is dropped, because the message of a failure is a clause.
+   */
   static JobResult failed(FailureReason reason, String message) {
-    return new JobResult.Failed(new Failure.PodFailed(reason, message));
+    return new JobResult.Failed(new Failure.PodFailed(reason, message.replaceFirst("\\.$", "")));
   }
 
   static JobResult jobFailed(String message) {

@@ -406,10 +406,7 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
     return roomProblem(size).isPresent();
   }
 
-  /**
-   * Returns a problem that only shows a lack of room. On a full Kubernetes node, the kubelet
-   * rejects a pod with a reason such as {@code OutOfmemory}, or evicts it.
-   */
+  /** Returns a problem that only shows a lack of room. */
   private Optional<PodProblem> roomProblem(Manifest size) {
     return pod(size)
         .flatMap(
@@ -419,8 +416,7 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
                     .filter(
                         problem ->
                             pod.awaitsNode()
-                                || problem.text().startsWith("OutOf")
-                                || problem.text().startsWith("Evicted: The node")
+                                || problem.showsFullNode()
                                 || (problem.reason() == FailureReason.OOM_KILLED
                                     && sizes.hasLowerLimits(size))));
   }
@@ -510,7 +506,7 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
    * restarted.
    */
   private static String describe(PodProblem problem) {
-    return problem.text().replaceFirst("^CrashLoopBackOff: ", "");
+    return problem.state().equals(PodProblem.CRASH_LOOP) ? problem.detail() : problem.text();
   }
 
   private Optional<PodProblem> problemAt(Instant now) {

@@ -118,7 +118,7 @@ public final class RestartPreflight {
    */
   private static boolean showsMissingObject(PodProblem problem) {
     return (problem.reason() == FailureReason.MOUNT_FAILED && problem.container().isEmpty())
-        || problem.text().startsWith("CreateContainerConfigError");
+        || problem.lacksContainerConfig();
   }
 
   /** Returns whether a pod waits for a restart that needs this test. */

@@ -4,6 +4,7 @@ import io.acko.domain.api.Provisional;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.RecordHolders;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.ObservedCluster;
@@ -29,7 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.acko.domain.failure.Advice;
 
 /**
  * Blocks a spec that would lose data in one of these ways:
@@ -86,9 +86,12 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
     String message =
         "The spec is not applied: no pod would use the PVCs %s, which may hold the only copy of some records"
             .formatted(names);
-    Advice advice = Advice.of("put %s back into the spec with the former storage settings, and remove racks only when the cluster is Ready"
-                .formatted(racks)).or(new LastResort("delete the PVCs " + names, LastResort.LOSES_ONLY_COPIES));
-Problem problem = new Problem(Reason.SPEC_WOULD_LOSE_DATA, "", message, advice);
+    Advice advice =
+        Advice.of(
+                "put %s back into the spec with the former storage settings, and remove racks only when the cluster is Ready"
+                    .formatted(racks))
+            .or(new LastResort("delete the PVCs " + names, LastResort.LOSES_ONLY_COPIES));
+    Problem problem = new Problem(Reason.SPEC_WOULD_LOSE_DATA, "", message, advice);
     return Optional.of(new PolicyResult.Wait(new WaitReason(problem, Optional.empty())));
   }
 

@@ -1,14 +1,21 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.failure.Advice;
+import io.acko.domain.observation.CopiedRack;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.state.topology.PodFailures;
+import io.acko.domain.state.topology.RemovedMembers;
 import io.acko.domain.status.Category;
+import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -24,15 +31,31 @@ import java.util.stream.Stream;
  *   <li>A pod fails because its server rejects the spec. The advice names the setting: see {@link
  *       RejectedSpec}.
  *   <li>The problem is a consequence of another one, such as an outage that a crashing pod causes.
- *       It gets the advice of its cause, so that the user does not see conflicting actions.
+ *       It gets the advice of its cause, so that the user does not see conflicting actions, and is
+ *       not told to wait for something that cannot end by itself.
  *   <li>More room would end the problem. All such problems get one edit: see {@link RoomAdvice}.
  *   <li>Otherwise the problem keeps its own advice.
  * </ol>
  */
 final class Advisor {
+  /** The waits that can end only when the absent pods are back in one cluster. */
+  private static final Set<Reason> WAITS_FOR_PODS =
+      Set.of(
+          Reason.RECORDS_UNAVAILABLE,
+          Reason.MIGRATIONS_HELD,
+          Reason.DISRUPTION_IN_PROGRESS,
+          Reason.CLUSTER_SIZE_MISMATCH,
+          Reason.CLUSTER_INTEGRITY,
+          Reason.CLUSTER_UNSTABLE,
+          Reason.CLUSTER_KEY_UNCHANGED,
+          Reason.REBALANCE_PENDING,
+          Reason.HIBERNATING,
+          Reason.RESUMING);
+
   private final StatusInput input;
   private final ClusterHealth health;
   private final List<Problem> pods;
+  private final Optional<IncompleteClusterProblem> outage;
 
   /**
    * @param pods the problems of pods and members, most urgent first
@@ -41,6 +64,7 @@ final class Advisor {
     this.input = input;
     this.health = health;
     this.pods = pods;
+    this.outage = IncompleteClusterProblem.of(input);
   }
 
   /** Returns the problems with their advice, without regard to a change of the running servers. */
@@ -68,15 +92,27 @@ final class Advisor {
     return pendingEditOfPod(problem)
         .or(() -> rejectedSetting(problem))
         .or(() -> cause(problem).map(this::advice))
+        .or(() -> obstacle(problem).map(obstacle -> actionOf(obstacle, problem)))
         .or(() -> health.service().room(problem))
         .orElse(problem.advice());
   }
 
   private Optional<Advice> pendingEditOfPod(Problem problem) {
-    return problem.is(Category.POD)
-        ? PendingCures.ofPod(
-            problem.reason(), problem.subjects(), input.inEffect(), input.observed().spec())
-        : Optional.empty();
+    if (!problem.is(Category.POD)) {
+      return Optional.empty();
+    }
+    return PendingCures.ofPod(problem.reason(), problem.subjects(), input.inEffect(), input)
+        .or(() -> awaitsConfigMap(problem) ? PendingCures.ofHalt(input, "") : Optional.empty());
+  }
+
+  /** Returns whether the pod starts only after the operator has rewritten a copied ConfigMap. */
+  private boolean awaitsConfigMap(Problem problem) {
+    return problem.reason() == Reason.POD_PENDING
+        && input
+            .observed()
+            .pod(problem.subject())
+            .flatMap(pod -> CopiedRack.awaitedBy(input.inEffect(), pod))
+            .isPresent();
   }
 
   private Optional<Advice> rejectedSetting(Problem problem) {
@@ -93,6 +129,7 @@ final class Advisor {
                 RejectedSpec.explain(observed.resource(), input.warnings(), failure).advice());
   }
 
+  /** Returns the problem of a pod that explains this problem completely. */
   private Optional<Problem> cause(Problem problem) {
     if (problem.is(Category.MEMBER)) {
       // Servers that form no cluster explain a missing member better than the state of its pod.
@@ -101,9 +138,80 @@ final class Advisor {
               cause -> !cause.is(Category.MEMBER) && cause.subjects().contains(problem.subject()))
           .min(Comparator.comparing(cause -> cause.reason() != Reason.CLUSTER_NOT_FORMING));
     }
-    return DataProblems.isOutage(problem)
+    return DataProblems.isOutage(problem) && outage.isEmpty()
         ? pods.stream().filter(Problem::needsPerson).findFirst()
         : Optional.empty();
+  }
+
+  /** Returns the problem that needs a person, and without whose end this problem cannot end. */
+  private Optional<Problem> obstacle(Problem problem) {
+    if (problem.reason() == Reason.CLUSTER_INCOMPLETE) {
+      return outage.flatMap(
+          found -> keepsAway(found.awaited()).filter(one -> !one.is(Category.MEMBER)));
+    }
+    if (problem.is(Category.MEMBER) || awaitsRejoin(problem)) {
+      return outage
+          .filter(found -> !found.awaited().contains(problem.subject()))
+          .map(IncompleteClusterProblem::problem);
+    }
+    if (!DataProblems.isOutage(problem) && !WAITS_FOR_PODS.contains(problem.reason())) {
+      return Optional.empty();
+    }
+    return outage
+        .map(IncompleteClusterProblem::problem)
+        .or(
+            () ->
+                pods.stream().filter(one -> one.reason() == Reason.CLUSTER_NOT_FORMING).findFirst())
+        .or(() -> keepsAway(absentPods()))
+        .or(this::failedRestoration);
+  }
+
+  /** Returns whether the problem's own advice is to wait until its pod has joined again. */
+  private boolean awaitsRejoin(Problem problem) {
+    return switch (problem.reason()) {
+      case MEMBER_LEFT, NODE_RESTARTED, LIVENESS_PROBE_FAILED -> true;
+      // The note about a server that runs again after it was killed.
+      case CONTAINER_KILLED -> !problem.needsPerson();
+      default -> false;
+    };
+  }
+
+  /** Returns the most urgent problem because of which one of these pods does not return unaided. */
+  private Optional<Problem> keepsAway(Collection<String> names) {
+    return pods.stream()
+        .filter(one -> one.needsPerson() && !awaitsRejoin(one))
+        .filter(one -> !Collections.disjoint(one.subjects(), names))
+        .findFirst();
+  }
+
+  /** Returns the pods that have left the cluster, or that the operator has stopped. */
+  private Set<String> absentPods() {
+    PersistedOperatorState state = input.operatorState();
+    Set<String> names = new TreeSet<>(state.disruption().lostNodes().keySet());
+    state.journal().started().forEach(entry -> names.addAll(entry.pods().keySet()));
+    state.hibernation().ifPresent(stopped -> names.addAll(stopped.memberPods().keySet()));
+    return names;
+  }
+
+  /** Returns the failure because of which a deleted StatefulSet has not been created again. */
+  private Optional<Problem> failedRestoration() {
+    if (RemovedMembers.of(input.inEffect()).isEmpty()) {
+      return Optional.empty();
+    }
+    return input
+        .protectionProblem()
+        .or(() -> ChangeProblems.failure(input).filter(_ -> !input.changedObjects()))
+        .filter(Problem::needsPerson);
+  }
+
+  /**
+   * Returns the action of the obstacle, with the problem's own last resorts. Those of the obstacle
+   * are not copied, because next to another message they could seem to concern another pod.
+   */
+  private Advice actionOf(Problem obstacle, Problem problem) {
+    Advice cure = advice(obstacle);
+    return new Advice(
+        cure.action(), cure.command(), problem.advice().lastResorts(), cure.awaitsChange());
   }
 
   private static Problem with(Problem problem, Advice advice) {

@@ -147,7 +147,7 @@ final class ChangeProblems {
       return cause.advice(observed.resource().key(), first.name());
     }
     List<String> pods = failed.stream().map(ObservedPod::name).toList();
-    return PendingCures.ofPod(Reason.RESTART_FAILED, pods, observed, observed.spec())
+    return PendingCures.ofPod(Reason.RESTART_FAILED, pods, observed, input)
         .orElse(Reason.RESTART_FAILED.advice());
   }
 

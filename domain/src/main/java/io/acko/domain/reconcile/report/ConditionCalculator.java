@@ -71,6 +71,14 @@ final class ConditionCalculator {
       return;
     }
     Problem first = problems.getFirst();
+    // An outage comes before a loss, but this is the condition in which tools look for the loss.
+    Optional<Problem> loss = problems.stream().filter(DataProblems::isPresentLoss).findFirst();
+    if (loss.isPresent() && !loss.get().equals(first)) {
+      List<Problem> others = problems.stream().filter(one -> !one.equals(loss.get())).toList();
+      String message = Problem.report(others) + ". " + loss.get().message();
+      put(type, Status.TRUE, loss.get().reason().text(), message);
+      return;
+    }
     boolean plannedDowntime = first.is(Category.DATA_UNAVAILABLE) && !first.needsPerson();
     // These messages already include advice, so the problem's action is not appended.
     boolean complete =

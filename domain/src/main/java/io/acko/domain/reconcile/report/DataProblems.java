@@ -39,7 +39,7 @@ final class DataProblems {
             .map(found -> loss(input, found, planned));
     Optional<Problem> lostNodes =
         lostNodes(input, podProblems, planned)
-            .filter(_ -> loss.filter(DataProblems::isOutage).isEmpty());
+            .filter(_ -> loss.filter(DataProblems::isPresentLoss).isEmpty());
     return Stream.concat(loss.stream(), lostNodes.stream()).toList();
   }
 
@@ -51,10 +51,15 @@ final class DataProblems {
     return input.inEffect().resource().lifecycle().cacheNamespaces().containsAll(loss.namespaces());
   }
 
+  /** Returns whether the problem is a data loss from which the cluster has not recovered yet. */
+  static boolean isPresentLoss(Problem problem) {
+    return problem.severity() == Problem.Severity.CRITICAL && problem.is(Category.DATA_LOSS);
+  }
+
   /** Returns whether the problem says that records are out of reach because pods are away. */
   static boolean isOutage(Problem problem) {
-    return problem.severity() == Problem.Severity.CRITICAL
-        && (problem.is(Category.DATA_LOSS) || problem.reason() == Reason.RECORDS_UNAVAILABLE);
+    return isPresentLoss(problem)
+        || (problem.reason() == Reason.RECORDS_UNAVAILABLE && problem.needsPerson());
   }
 
   private static Problem loss(StatusInput input, PossibleDataLoss loss, PlannedChange planned) {

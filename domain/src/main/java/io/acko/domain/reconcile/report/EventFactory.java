@@ -21,6 +21,7 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.state.topology.HibernationProgress;
+import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
@@ -146,7 +147,14 @@ public final class EventFactory {
           Optional.of(
               ClusterEvent.normal(
                   "RackScaled",
-                  set.name() + " from " + from + " to " + replicas + " replicas: " + why,
+                  set.name()
+                      + " from "
+                      + from
+                      + " to "
+                      + replicas
+                      + " replicas: "
+                      + why
+                      + restoration(set, observed),
                   "applied/" + set + "/" + version.text()));
       case WriteStep.Delete(ObjectRef target, var seen, String why) ->
           step.removesPod()
@@ -284,6 +292,14 @@ public final class EventFactory {
     return before.lastReconcileTime().map(Instant::toString).orElse("never");
   }
 
+  /** Explains a change of the replica count that undoes a scale-down from outside. */
+  private static String restoration(ObjectRef set, ObservedCluster observed) {
+    return RackTopology.of(observed).scaledDownManually().stream()
+            .anyMatch(one -> one.name().equals(set.name()))
+        ? "; something other than the operator had scaled it down"
+        : "";
+  }
+
   /** Describes the effect of a PDB update on node drains. */
   private static String evictions(WriteStep.Apply apply) {
     if (apply.target().kind() != ObjectKind.POD_DISRUPTION_BUDGET) {
@@ -354,7 +370,13 @@ public final class EventFactory {
                 : (ref.kind() == ObjectKind.POD_DISRUPTION_BUDGET ? "PDB" : ref.kind().kind())
                     + verb,
             scaled
-                ? ref.name() + " from " + before.get() + " to " + after.orElse(0) + " replicas"
+                ? ref.name()
+                    + " from "
+                    + before.get()
+                    + " to "
+                    + after.orElse(0)
+                    + " replicas"
+                    + restoration(ref, observed)
                 : ref.name() + replicas + evictions(apply),
             "applied/" + ref + "/" + dedupKey));
   }

@@ -3,6 +3,7 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.FailureReason;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ClusterResource;
@@ -25,14 +26,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import io.acko.domain.failure.LastResort;
 
 /**
  * Finds the problems of optional features: monitoring, network policy, access addresses and
  * backups.
  */
 final class FeatureProblems {
-  private static final LastResort FOR_A_CACHE = new LastResort(
+  private static final LastResort FOR_A_CACHE =
+      new LastResort(
           "if the Aerospike namespace is a cache, add it to spec.lifecycle.cacheNamespaces and take a new backup",
           "the operator no longer protects the records of that namespace");
 
@@ -182,7 +183,9 @@ final class FeatureProblems {
         name,
         "AerospikeBackup " + name + " has failed: " + cause + breaker.message(),
         Advice.of(
-            reason.map(one -> StoreAdvice.of(one, backup.spec().destination())).orElse("fix the cause in the message")
+            reason
+                    .map(one -> StoreAdvice.of(one, backup.spec().destination()))
+                    .orElse("fix the cause in the message")
                 + ", then back up again"));
   }
 
@@ -209,11 +212,26 @@ final class FeatureProblems {
 
   private static Problem unconfirmedBackup(
       BackupResource.Schedule schedule, UnconfirmedBackup backup) {
-    return new Problem(Reason.BACKUP_UNCONFIRMED, backup.id().text(), backup.describe(), adviceFor(schedule, backup)); }
+    return new Problem(
+        Reason.BACKUP_UNCONFIRMED,
+        backup.id().text(),
+        backup.describe(),
+        adviceFor(schedule, backup));
+  }
 
-private static Advice adviceFor(BackupResource.Schedule schedule, UnconfirmedBackup backup) {
-if (backup.state().isUnreadable()) { return Advice.of("take a new backup, and then confirm that backup"); }
-Advice advice = Advice.of("if records are missing by accident, restore them before you take a new backup", ScheduleCommands.restore(schedule))
-.or(new LastResort("if the data is right, for example after an intended deletion, confirm the backup", ScheduleCommands.confirm(schedule, backup.id().text()), "retention can then delete the earlier backups, which may be the only ones with the missing records"));
-return backup.state() == BackupState.RECORDS_DROPPED ? advice.or(FOR_A_CACHE) : advice; }
+  private static Advice adviceFor(BackupResource.Schedule schedule, UnconfirmedBackup backup) {
+    if (backup.state().isUnreadable()) {
+      return Advice.of("take a new backup, and then confirm that backup");
+    }
+    Advice advice =
+        Advice.of(
+                "if records are missing by accident, restore them before you take a new backup",
+                ScheduleCommands.restore(schedule))
+            .or(
+                new LastResort(
+                    "if the data is right, for example after an intended deletion, confirm the backup",
+                    ScheduleCommands.confirm(schedule, backup.id().text()),
+                    "retention can then delete the earlier backups, which may be the only ones with the missing records"));
+    return backup.state() == BackupState.RECORDS_DROPPED ? advice.or(FOR_A_CACHE) : advice;
+  }
 }

@@ -22,13 +22,13 @@ import java.util.Optional;
 
 /**
  * Explains why servers refuse clients, or pods do not start, because of the minimum cluster size.
+ *
+ * @param awaited the pods whose return ends the outage. Every other pod only waits for that end
  */
-final class IncompleteClusterProblem {
-
-  private IncompleteClusterProblem() {}
+record IncompleteClusterProblem(Problem problem, List<String> awaited) {
 
   /** Returns the problem if min-cluster-size is what keeps the cluster from serving. */
-  static Optional<Problem> of(StatusInput input) {
+  static Optional<IncompleteClusterProblem> of(StatusInput input) {
     ObservedCluster observed = input.inEffect();
     List<AerospikeNodeInfo> nodes =
         observed.pods().stream()
@@ -52,11 +52,12 @@ final class IncompleteClusterProblem {
     if (required.arePresent(observed)) {
       return nodes.stream().allMatch(IncompleteClusterProblem::hasGivenUp)
           ? Optional.of(
-              problem(
+              outage(
                   observed,
                   "The servers refuse clients, because %d of them must form a cluster. Enough servers run, but they have not joined each other"
                       .formatted(minimum.size()),
-                  Reason.CLUSTER_NOT_FORMING.advice()))
+                  Reason.CLUSTER_NOT_FORMING.advice(),
+                  List.of()))
           : Optional.empty();
     }
     List<String> emptied = required.withoutData(context);
@@ -69,21 +70,22 @@ final class IncompleteClusterProblem {
       return Optional.empty();
     }
     return Optional.of(
-        problem(
+        outage(
             observed,
             waitingFor(context, cause(context, minimum), required),
             Advice.of("bring the missing pods back")
                 .or(
                     new LastResort(
                         "only if a volume is permanently lost, give up its records by deleting its PVC and its pod",
-                        LastResort.LOSES_ONLY_COPIES))));
+                        LastResort.LOSES_ONLY_COPIES)),
+            required.absent(observed)));
   }
 
   /**
    * Explains an outage in which pods wait because they did not find their data. If the other absent
    * pods are enough to end it, the advice does not give up any PVC.
    */
-  private static Problem missingData(
+  private static IncompleteClusterProblem missingData(
       ObservedCluster observed, List<String> emptied, RequiredMembers required) {
     String pods = String.join(", ", emptied);
     List<String> others =
@@ -97,9 +99,10 @@ final class IncompleteClusterProblem {
     List<String> rest = required.pods().stream().filter(pod -> !emptied.contains(pod)).toList();
     if (!others.isEmpty()
         && rest.size() >= Math.min(required.count(), required.pods().size() - 1)) {
-      return problem(observed, message, Advice.of("bring back " + String.join(", ", others)));
+      return outage(
+          observed, message, Advice.of("bring back " + String.join(", ", others)), others);
     }
-    return problem(
+    return outage(
         observed,
         message,
         Advice.of("if a disk is only not mounted, mount it and recreate its pod")
@@ -107,7 +110,8 @@ final class IncompleteClusterProblem {
                 new LastResort(
                     "if the data is permanently lost, delete the PVCs and the pods of " + pods,
                     LastResort.LOSES_ONLY_COPIES
-                        + ", also in the files that remain on those PVCs")));
+                        + ", also in the files that remain on those PVCs")),
+        List.of());
   }
 
   /**
@@ -158,7 +162,8 @@ final class IncompleteClusterProblem {
                     + String.join(", ", heldBack));
   }
 
-  private static Problem problem(ObservedCluster observed, String message, Advice cure) {
+  private static IncompleteClusterProblem outage(
+      ObservedCluster observed, String message, Advice cure, List<String> awaited) {
     ClusterKey key = observed.resource().key();
     boolean isSetInRack =
         observed.spec().racks().stream()
@@ -167,20 +172,24 @@ final class IncompleteClusterProblem {
                     rack.aerospikeConfig()
                         .at("service", ServerConfig.MIN_CLUSTER_SIZE)
                         .isPresent());
-    return new Problem(
-        Reason.CLUSTER_INCOMPLETE,
-        "",
-        message,
-        cure.or(
-            new LastResort(
-                "to resume service without the missing pods within about a minute, "
-                    + (isSetInRack ? "remove min-cluster-size from spec.rackConfig.racks and " : "")
-                    + "set min-cluster-size to 1",
-                "kubectl patch asc "
-                    + key.name()
-                    + " -n "
-                    + key.namespace()
-                    + " --type=merge -p '{\"spec\":{\"aerospikeConfig\":{\"service\":{\"min-cluster-size\":1}}}}'",
-                "the records of the missing pods read as absent or outdated, and an update of such a record loses data. The protection stays off until you remove the setting")));
+    Problem problem =
+        new Problem(
+            Reason.CLUSTER_INCOMPLETE,
+            "",
+            message,
+            cure.or(
+                new LastResort(
+                    "to resume service without the missing pods within about a minute, "
+                        + (isSetInRack
+                            ? "remove min-cluster-size from spec.rackConfig.racks and "
+                            : "")
+                        + "set min-cluster-size to 1",
+                    "kubectl patch asc "
+                        + key.name()
+                        + " -n "
+                        + key.namespace()
+                        + " --type=merge -p '{\"spec\":{\"aerospikeConfig\":{\"service\":{\"min-cluster-size\":1}}}}'",
+                    "the records of the missing pods read as absent or outdated, and an update of such a record loses data. The protection stays off until you remove the setting")));
+    return new IncompleteClusterProblem(problem, awaited);
   }
 }

@@ -53,16 +53,12 @@ final class PendingCures {
    */
   static Advice ofServers(StatusInput input, List<Problem> others) {
     if (input.observed().spec().paused()) {
-      return resume(input.observed());
+      return resume(input.observed()).after(IN_SPEC);
     }
     return others.stream()
         .filter(problem -> holdsUpChange(input, problem))
         .min(Problem.BY_URGENCY)
-        .map(
-            obstacle ->
-                obstacle
-                    .advice()
-                    .after(IN_SPEC + obstacle.reason().text() + " holds it up; for that problem, "))
+        .map(obstacle -> heldUpBy(obstacle).after(IN_SPEC))
         .orElseGet(
             () ->
                 StalledMigrations.needRoomWithoutRestart(input.safety())
@@ -73,11 +69,11 @@ final class PendingCures {
   /**
    * Returns the advice for pods that fail with an earlier spec; empty if the spec has no edit for
    * that failure.
-   *
-   * @param requested the user's latest spec, which the operator may not have accepted
    */
   static Optional<Advice> ofPod(
-      Reason failure, List<String> pods, ObservedCluster observed, ClusterSpec requested) {
+      Reason failure, List<String> pods, ObservedCluster observed, StatusInput input) {
+    // The user's latest spec, which the operator may not have accepted.
+    ClusterSpec requested = input.observed().spec();
     boolean isEdited =
         pods.stream()
             .flatMap(name -> observed.pod(name).stream())
@@ -89,11 +85,29 @@ final class PendingCures {
       return Optional.empty();
     }
     return Optional.of(
-        requested.paused()
-            ? resume(observed)
-            : Advice.of(
-                IN_SPEC
-                    + "the pod does not have it yet; wait for the pod's replacement, unless another problem holds it up"));
+        ofHalt(input, IN_SPEC)
+            .orElse(
+                Advice.of(
+                    IN_SPEC
+                        + "the pod does not have it yet; wait for the pod's replacement, unless another problem holds it up")));
+  }
+
+  /**
+   * Returns what makes the operator apply the spec again, if a pause, the circuit breaker or a
+   * blocked change has stopped it. Waiting for the operator is then in vain.
+   */
+  static Optional<Advice> ofHalt(StatusInput input, String introduction) {
+    if (input.observed().spec().paused()) {
+      return Optional.of(resume(input.observed()).after(introduction));
+    }
+    return ChangeProblems.failure(input)
+        .filter(failure -> failure.is(Category.BREAKER_OPEN))
+        .or(() -> input.firstWait().filter(wait -> wait.is(Category.BLOCKED)))
+        .map(obstacle -> heldUpBy(obstacle).after(introduction));
+  }
+
+  private static Advice heldUpBy(Problem obstacle) {
+    return obstacle.advice().after(obstacle.reason().text() + " holds it up; for that problem, ");
   }
 
   private static boolean isEdited(
@@ -123,7 +137,7 @@ final class PendingCures {
   private static Advice resume(ObservedCluster observed) {
     ClusterKey key = observed.resource().key();
     return Advice.of(
-        IN_SPEC + "the cluster is paused; resume it",
+        "the cluster is paused; resume it",
         "acko resume %s -n %s".formatted(key.name(), key.namespace()));
   }
 

@@ -4,11 +4,13 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedMembers;
 import io.acko.domain.status.Member;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -22,6 +24,7 @@ final class PodProblems {
   static List<Problem> of(
       StatusInput input, List<Problem> ofPods, SortedMap<String, Member> members) {
     List<Problem> all = new ArrayList<>(notRestored(input).toList());
+    all.addAll(scaledFromOutside(input));
     all.addAll(ofPods);
     members.forEach((pod, member) -> missing(input, pod, member).ifPresent(all::add));
     List<String> split =
@@ -113,5 +116,47 @@ final class PodProblems {
                                         pod,
                                         observed.names().statefulSet(removed.rack()).name(),
                                         removed.deleted() ? "deleted" : "scaled down"))));
+  }
+
+  /**
+   * Reports the StatefulSets that something other than the operator has scaled down. The operator
+   * restores the replica count at once, so only one observation shows the cause. Later reconciles
+   * continue the report in the status until the pods are back.
+   */
+  private static List<Problem> scaledFromOutside(StatusInput input) {
+    ObservedCluster observed = input.inEffect();
+    if (input.mode() instanceof ReconcileMode.Paused
+        || observed.resource().deleting()
+        || input.observed().resource().isHibernatedOrResuming()) {
+      return List.of();
+    }
+    List<Problem> all = new ArrayList<>();
+    for (RemovedMembers removed : RemovedMembers.of(observed)) {
+      if (!removed.deleted()) {
+        String set = observed.names().statefulSet(removed.rack()).name();
+        String pods = String.join(", ", removed.pods());
+        all.add(
+            new Problem(
+                Reason.STATEFUL_SET_SCALED_DOWN,
+                pods,
+                "Something other than the operator has scaled StatefulSet %s down, which stopped %s"
+                    .formatted(set, pods)));
+      }
+    }
+    List<String> seen = all.stream().flatMap(problem -> problem.subjects().stream()).toList();
+    input.before().problems().stream()
+        .filter(earlier -> earlier.reason() == Reason.STATEFUL_SET_SCALED_DOWN)
+        .filter(earlier -> Collections.disjoint(earlier.subjects(), seen))
+        .filter(earlier -> earlier.subjects().stream().anyMatch(pod -> isAwaited(observed, pod)))
+        .forEach(
+            earlier ->
+                all.add(new Problem(earlier.reason(), earlier.subject(), earlier.message())));
+    return all;
+  }
+
+  /** Returns whether a StatefulSet includes the pod, but the pod's server is not ready. */
+  private static boolean isAwaited(ObservedCluster observed, String name) {
+    return RackTopology.of(observed).forPod(name).isPresent()
+        && observed.pod(name).filter(pod -> pod.isServerReady() && !pod.terminating()).isEmpty();
   }
 }

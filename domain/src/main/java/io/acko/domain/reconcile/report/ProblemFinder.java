@@ -47,7 +47,7 @@ final class ProblemFinder {
     PlannedChange planned = new PlannedChange(input, pods, next.migration());
     planned.problem().ifPresent(all::add);
     HoldProblem.of(input, planned, next).ifPresent(all::add);
-    IncompleteClusterProblem.of(input).ifPresent(all::add);
+    IncompleteClusterProblem.of(input).ifPresent(outage -> all.add(outage.problem()));
     all.addAll(DataProblems.of(input, pods, planned));
     all.addAll(health.service().all());
     all.addAll(FeatureProblems.of(input));
@@ -72,15 +72,7 @@ final class ProblemFinder {
         .firstWait()
         .filter(wait -> wait.condition() == ConditionType.DEGRADED)
         .ifPresent(all::add);
-    input
-        .protectionFailure()
-        .or(
-            () ->
-                input
-                    .retries()
-                    .protectionProblem()
-                    .map(write -> new Problem(Reason.PROTECTION_DEGRADED, write.message())))
-        .ifPresent(all::add);
+    input.protectionProblem().ifPresent(all::add);
     input
         .unfinishedBootstrap()
         .filter(state -> state.stage() == BootstrapState.Stage.FAILED)

@@ -36,9 +36,6 @@ import java.util.stream.Stream;
 public final class StatusCalculator {
   private static final int ERROR_BYTES = 256;
 
-  /** The phase reason is a column of kubectl get. The condition Reconciling has the whole text. */
-  private static final int REASON_BYTES = 256;
-
   private static final int MAX_SPEC_COPY_LENGTH = 200_000;
 
   /** The longest delay of a minor status change. Several such changes then share one write. */
@@ -112,7 +109,7 @@ public final class StatusCalculator {
             .faultTolerance(placement.faultTolerance().filter(_ -> !input.removedPod()))
             .copies(CopyCounter.of(input, applied))
             .phase(Optional.of(phase.phase()))
-            .phaseReason(TextTruncation.truncate(phase.reason(), REASON_BYTES))
+            .phaseReason(TextTruncation.truncate(phase.reason(), ClusterStatus.PHASE_REASON_BYTES))
             .size(health.ready())
             .health(health.ready() + "/" + health.desired())
             .milestones(MilestoneTracker.of(input, health, ready, completed))

@@ -14,6 +14,7 @@ import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -73,6 +74,15 @@ public record StatusInput(
               List.of();
         };
     return waits.stream().findFirst().map(WaitReason::problem);
+  }
+
+  /** Returns the write that should protect or restore pods, but has failed or is backing off. */
+  Optional<Problem> protectionProblem() {
+    return protectionFailure.or(
+        () ->
+            retries
+                .protectionProblem()
+                .map(write -> new Problem(Reason.PROTECTION_DEGRADED, write.message())));
   }
 
   SafetyContext safety() {

@@ -56,12 +56,9 @@ public final class PendingPods {
 
   private static final String ERROR = " failed error: ";
 
-  /**
-   * Matches the prefix that this class and the StatefulSet controller add to an error of the API
-   * server.
-   */
+  /** Matches the prefix that the StatefulSet controller adds to an error of the API server. */
   private static final Pattern BEFORE_ANSWER =
-      Pattern.compile("^StatefulSet \\S+ cannot create it: \\[?(failed to create PVC \\S+ )?");
+      Pattern.compile("^\\[?(failed to create PVC \\S+ )?");
 
   private static final String CONTROLLER_RETRIES =
       "the StatefulSet controller retries within 17 minutes";
@@ -445,7 +442,7 @@ public final class PendingPods {
     Problem.Severity severity = nameTaken ? Problem.Severity.WARNING : Problem.Severity.INFO;
     Optional<String> error = creationError(set, name);
     if (error.isPresent() && !isTemporary(error.get())) {
-      return Optional.of(rejected(name, error.get()));
+      return Optional.of(rejected(set, name, error.get()));
     }
     return creationWait(set, name)
         .map(text -> problem(Reason.POD_PENDING, name, text).withSeverity(severity));
@@ -463,10 +460,17 @@ public final class PendingPods {
    * Reports a pod that the API server refused to create. The StatefulSet controller gets the same
    * errors from the API server as the operator does, so the same advice applies.
    */
-  private static Problem rejected(String pod, String error) {
+  private static Problem rejected(RackStatefulSet set, String pod, String error) {
     String advice = RejectionRules.classifyQuoted(answerIn(error)).advice();
     return problem(
-        Reason.POD_NOT_CREATED, pod, error, Advice.of(advice + "; " + CONTROLLER_RETRIES));
+        Reason.POD_NOT_CREATED,
+        pod,
+        cannotCreate(set, error),
+        Advice.of(advice + "; " + CONTROLLER_RETRIES));
+  }
+
+  private static String cannotCreate(RackStatefulSet set, String error) {
+    return "StatefulSet " + set.name() + " cannot create it: " + error;
   }
 
   /** Returns the API server's own message from a pod creation error. */
@@ -485,7 +489,7 @@ public final class PendingPods {
                             + set.name()
                             + "; if this lasts, check its owner and labels"))
         .or(() -> terminatingPvc(set, name))
-        .or(() -> creationError(set, name));
+        .or(() -> creationError(set, name).map(error -> cannotCreate(set, error)));
   }
 
   private Optional<ObservedObject> podWithSameName(String pod) {
@@ -511,9 +515,8 @@ public final class PendingPods {
     }
 
     String text = last.get().message();
-    String error =
-        text.contains(ERROR) ? text.substring(text.indexOf(ERROR) + ERROR.length()) : text;
-    return Optional.of("StatefulSet " + set.name() + " cannot create it: " + error);
+    return Optional.of(
+        text.contains(ERROR) ? text.substring(text.indexOf(ERROR) + ERROR.length()) : text);
   }
 
   private Optional<String> notStarted(RackStatefulSet set, ObservedPod pod) {

@@ -33,8 +33,8 @@ class InheritedPvcsTest {
 
     assertThat(createdReplicas(cluster)).isEmpty();
     Problem problem = cluster.status().problem(Reason.SPEC_WOULD_LOSE_DATA).orElseThrow();
-    assertThat(problem.action()).startsWith("put " + advised + " back");
-    assertThat(problem.lastResorts()).hasSize(1);
+    assertThat(problem.advice().action()).startsWith("put " + advised + " back");
+    assertThat(problem.advice().lastResorts()).hasSize(1);
 
     assertThat(createdReplicas(cluster.withUnappliedSpec(spec(2, before)))).isNotEmpty();
   }

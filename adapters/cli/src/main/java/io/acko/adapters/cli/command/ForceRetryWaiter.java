@@ -82,7 +82,7 @@ final class ForceRetryWaiter {
   }
 
   private String failure(CircuitBreaker breaker) {
-    String cause = breaker.message().replaceFirst("\\.$", "");
+    String cause = breaker.message();
     if (breaker.opening().isEmpty()) {
       return ": " + cause + ". The failure is transient, so the operator keeps retrying.";
     }

@@ -6,15 +6,17 @@ import io.acko.domain.status.Category;
 import io.acko.domain.status.ChangeProgress;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
-import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.Headline;
+import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Prints the progress of a cluster: on a terminal as one line with a bar that is redrawn, and
@@ -67,34 +69,44 @@ public final class ProgressPrinter {
     if (headline.shown().stream().anyMatch(problem -> !problem.is(Category.CAPACITY))) {
       return headline.text();
     }
-    String whole = wholeReason(status);
-    boolean blocked = status.trueCondition(ConditionType.DISRUPTION_BLOCKED).isPresent();
     if (status.problem(Reason.GENERATION_NOT_OBSERVED).isPresent()) {
       return "Running the safety checks";
     }
-    // While a pod restarts, the safety checks for the next pod fail. Name the restarting pod
-    // instead of these expected failures.
+    return restartingPods(status)
+        .map(
+            pods ->
+                "Waiting for "
+                    + pods
+                    + " to become ready and for migrations to finish"
+                    + podNotes(status))
+        .orElseGet(status::wholePhaseReason);
+  }
+
+  /**
+   * Returns the pods that are restarting undisturbed. The safety checks for the next pod fail
+   * meanwhile, and the reason of the phase lists these expected failures.
+   */
+  private static Optional<String> restartingPods(ClusterStatus status) {
+    if (!status.phase().equals(Optional.of(ClusterPhase.ROLLING_RESTART))
+        || status.trueCondition(ConditionType.DISRUPTION_BLOCKED).isPresent()
+        || status.problem(Category.RETRYING).isPresent()) {
+      return Optional.empty();
+    }
     return status
         .operatorState()
         .journal()
         .current()
         .filter(one -> one.type() instanceof DisruptionType.Restart)
-        .filter(_ -> !blocked && whole.contains(" is waiting: "))
-        .map(one -> String.join(", ", one.pods().keySet()))
-        .map(pods -> "Waiting for " + pods + " to become ready and for migrations to finish")
-        .orElse(whole);
+        .filter(one -> one.stage() == Disruption.Stage.STARTED)
+        .map(one -> String.join(", ", one.pods().keySet()));
   }
 
-  /**
-   * Returns {@code phaseReason}. If it is truncated, returns the message of the Reconciling
-   * condition.
-   */
-  private static String wholeReason(ClusterStatus status) {
-    return status
-        .condition(ConditionType.RECONCILING)
-        .filter(_ -> status.phaseReason().endsWith("..."))
-        .map(Condition::message)
-        .orElse(status.phaseReason());
+  /** Returns what the pods wait for, which the status shows nowhere but in the phase's reason. */
+  private static String podNotes(ClusterStatus status) {
+    return status.problems().stream()
+        .filter(Problem::concernsPod)
+        .map(problem -> "; " + problem.message())
+        .collect(Collectors.joining());
   }
 
   /** Shows a text in place of a status. */

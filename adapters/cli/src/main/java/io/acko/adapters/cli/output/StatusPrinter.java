@@ -333,9 +333,7 @@ public final class StatusPrinter {
                   .text("lastTransitionTime")
                   .map(time -> RelativeTime.of(time, now))
                   .orElse(""),
-              condition.text("reason").orElse("")
-                  + ": "
-                  + shortened(condition.text("message").orElse(""))));
+              reasonOf(condition)));
     }
     table(
         out,
@@ -363,17 +361,20 @@ public final class StatusPrinter {
     return List.of(
         event.at().map(this::age).orElse("-"),
         event.severity() == ClusterEvent.Severity.WARNING ? "warning" : "normal",
-        event.reason() + ": " + shortened(event.message()));
+        event.reason() + ": " + event.message());
   }
 
   /**
-   * Replaces the error that opened the circuit breaker with a short reference. Otherwise up to five
-   * conditions and an event would repeat that error.
+   * Returns the reason and the message of a condition. Three conditions report an open circuit
+   * breaker, so they only refer to the problem that has the same error.
    */
-  private String shortened(String message) {
-    return status.breaker().state() instanceof BreakerOpenState open && !open.message().isEmpty()
-        ? message.replace(open.message(), "(see the problem above)")
-        : message;
+  private String reasonOf(JsonObject condition) {
+    String reason = condition.text("reason").orElse("");
+    boolean reportsBreaker =
+        status.breaker().opening().filter(open -> open.cause().text().equals(reason)).isPresent();
+    return reason
+        + ": "
+        + (reportsBreaker ? "(see the problem above)" : condition.text("message").orElse(""));
   }
 
   /** Prints a labeled line, unless the text is empty. */

@@ -150,7 +150,7 @@ class IncompleteClusterTest {
     cluster.advance(A_WHILE);
 
     assertThat(cluster.pods()).isEmpty();
-    assertThat(problem("SpecWouldLoseData").orElseThrow().action()).contains("rack 2");
+    assertThat(problem("SpecWouldLoseData").orElseThrow().advice().action()).contains("rack 2");
     new StatusFollower(env).restoreRacks();
     assertRecoversUnharmed();
 
