@@ -62,7 +62,9 @@ class ReconcileOrderTest {
                 new IoResponse.VersionsRead(new Read(ObservedResourceVersions.of(view)));
             case IoRequest.UpdateStatus _ -> new IoResponse.Executed(published);
             case IoRequest.Write _, IoRequest.SendCommands _ -> new IoResponse.Executed(DONE);
-            case IoRequest.ReadConfig _, IoRequest.CheckSuccessors _ ->
+            case IoRequest.ReadConfig _,
+                IoRequest.CheckSuccessors _,
+                IoRequest.ReadSchedulingRoom _ ->
                 throw new IllegalStateException();
           };
         };

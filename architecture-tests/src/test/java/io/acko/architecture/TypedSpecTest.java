@@ -29,6 +29,7 @@ class TypedSpecTest {
           Map.entry("StatusCalculator", "stores the spec as status.appliedSpec"),
           Map.entry("RestartHistory", "names the fields that differ from status.appliedSpec"),
           Map.entry("RejectedSpec", "finds the rejected field and its value in status.appliedSpec"),
+          Map.entry("SpecPatch", "prints a patch with the paths that the user wrote"),
           Map.entry("RenderedManifests", "renders the spec without its paused field"),
           Map.entry("PlanCluster", "compares a proposed spec with the stored one"),
           Map.entry("DataLossOverride", "hashes the spec to identify a change"),

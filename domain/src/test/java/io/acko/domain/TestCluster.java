@@ -26,6 +26,7 @@ import io.acko.domain.observation.ObservedRuntimeConfig;
 import io.acko.domain.observation.ObservedVolumeInit;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.SchedulingFacts;
+import io.acko.domain.observation.SchedulingRoom;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.ServiceState;
 import io.acko.domain.observation.UnwatchedResources;
@@ -68,6 +69,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A small mutable cluster in which a test controls every observed value. */
@@ -398,6 +400,7 @@ public final class TestCluster {
   private boolean deleting;
   private final TreeSet<String> addedFinalizers = new TreeSet<>();
   private UnwatchedResources withUnwatched = UnwatchedResources.NOT_QUERIED;
+  private SchedulingRoom schedulingRoom = SchedulingRoom.UNKNOWN;
   private List<BackupResource> backups = List.of();
   private ServiceState service = ServiceState.NONE;
   private Instant now = Clusters.NOON;
@@ -634,6 +637,7 @@ public final class TestCluster {
     copy.deleting = deleting;
     copy.addedFinalizers.addAll(addedFinalizers);
     copy.withUnwatched = withUnwatched;
+    copy.schedulingRoom = schedulingRoom;
     copy.backups = backups;
     copy.now = now;
     copy.cache = cache.next();
@@ -796,6 +800,14 @@ public final class TestCluster {
                 JsonObject.ofTexts(Map.of("pods", "110", "cpu", "64", "memory", "1Ti"))));
   }
 
+  /** Lets the operator see that the Kubernetes nodes have room for this many pods. */
+  public TestCluster withRoomFor(int podCount, double spareMemoryBytes) {
+    List<Integer> unplaced =
+        IntStream.rangeClosed(podCount + 1, ClusterSpec.MAX_SIZE).boxed().toList();
+    schedulingRoom = new SchedulingRoom(unplaced, spareMemoryBytes, Optional.of(now));
+    return this;
+  }
+
   public TestCluster withUnobservedStatefulSets() {
     setsSettled = false;
     return this;
@@ -910,7 +922,8 @@ public final class TestCluster {
             .withUnserved(unserved)
             .withHosts(hosts)
             .withBackups(backups)
-            .withUnwatched(withUnwatched);
+            .withUnwatched(withUnwatched)
+            .withSchedulingRoom(schedulingRoom);
     service = view.aerospike().service();
     return withPassedPreflights(
         GetConfigQuery.of(view).map(some -> view.withSettings(reported(some))).orElse(view), cache);

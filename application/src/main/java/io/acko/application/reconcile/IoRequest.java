@@ -5,6 +5,7 @@ import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.observation.SuccessorQuery;
+import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ResourceVersion;
@@ -33,7 +34,7 @@ public sealed interface IoRequest {
   /** Returns the call type for the reconcile report. */
   default CallType callType() {
     return switch (this) {
-      case Observe _ -> CallType.OBSERVE;
+      case Observe _, ReadSchedulingRoom _ -> CallType.OBSERVE;
       case ReadNodes _ -> CallType.READ_NODES;
       case ReadConfig _ -> CallType.READ_CONFIG;
       case DryRunApply _, CheckSuccessors _ -> CallType.DRY_RUN;
@@ -61,6 +62,12 @@ public sealed interface IoRequest {
    * IoResponse.SuccessorsChecked}.
    */
   record CheckSuccessors(SuccessorQuery query) implements IoRequest {}
+
+  /**
+   * Reads whether more pods could be scheduled. The response is {@link
+   * IoResponse.SchedulingRoomRead}.
+   */
+  record ReadSchedulingRoom(UnwatchedResourceQuery query) implements IoRequest {}
 
   /** Reads resource versions without a cache. The response is {@link IoResponse.VersionsRead}. */
   record VerifyVersions(ObservedResourceVersions seen) implements IoRequest {}

@@ -8,6 +8,7 @@ import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedRuntimeConfig;
 import io.acko.domain.observation.SuccessorFacts;
+import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.spec.ObjectRef;
 import java.util.List;
@@ -29,6 +30,8 @@ public sealed interface IoResponse {
 
   /** The facts that show whether the pods that are about to stop could start again. */
   record SuccessorsChecked(SuccessorFacts facts) implements IoResponse {}
+
+  record SchedulingRoomRead(UnwatchedResources resources) implements IoResponse {}
 
   record VersionsRead(Result result) implements IoResponse {}
 

@@ -7,6 +7,7 @@ import io.acko.domain.observation.FirstKeyReading;
 import io.acko.domain.observation.ServiceState;
 import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.policy.ComputationCache;
+import io.acko.domain.policy.preflight.SchedulingRoomSurvey;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,6 +28,7 @@ import java.util.Optional;
  *     changes whenever a node joins or leaves
  * @param service the ways in which the Aerospike nodes refuse client requests or drop records. This
  *     is not a Kubernetes Service
+ * @param survey whether more pods could be scheduled, and when that was last read
  */
 @Provisional(only = {"EMPTY"})
 public record ReconcileMemory(
@@ -37,7 +39,8 @@ public record ReconcileMemory(
     WriteRetries retries,
     Optional<UnsavedTrial> unsavedTrial,
     Optional<FirstKeyReading> firstKeyReading,
-    ServiceState service) {
+    ServiceState service,
+    SchedulingRoomSurvey survey) {
   /** The state before the first reconcile. */
   public static final ReconcileMemory EMPTY =
       new ReconcileMemory(
@@ -48,7 +51,8 @@ public record ReconcileMemory(
           WriteRetries.NONE,
           Optional.empty(),
           Optional.empty(),
-          ServiceState.NONE);
+          ServiceState.NONE,
+          SchedulingRoomSurvey.NONE);
 
   public ReconcileMemory {
     usedTokens = List.copyOf(usedTokens);

@@ -27,6 +27,7 @@ import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.preflight.Preflight;
+import io.acko.domain.policy.preflight.SchedulingRoomSurvey;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
@@ -76,6 +77,7 @@ public final class ReconcileRun {
   private WriteRetries retries;
   private Optional<FirstKeyReading> firstKeyReading;
   private ServiceState service;
+  private SchedulingRoomSurvey survey;
 
   /** The steps that failed a dry run or the verification. They fail without being sent. */
   private final Map<WriteStep, Failure> rejected = new HashMap<>();
@@ -101,6 +103,7 @@ public final class ReconcileRun {
     this.retries = memory.retries();
     this.firstKeyReading = memory.firstKeyReading();
     this.service = memory.service();
+    this.survey = memory.survey();
   }
 
   /**
@@ -134,7 +137,7 @@ public final class ReconcileRun {
           end(Requeue.ON_CHANGE, "the cluster was deleted");
       case ReadResult.Unknown(String why) -> end(after(ReconcileTimeouts.CACHE_LAG), why);
       case ReadResult.Found(ObservedCluster cached) ->
-          new Progress.Continued<>(status.withMemory(cached));
+          new Progress.Continued<>(status.withMemory(cached).withSchedulingRoom(survey.room()));
     };
   }
 
@@ -339,8 +342,7 @@ public final class ReconcileRun {
   /** Records the events, writes the status, and only then removes the force annotations. */
   private ReconcileRunResult report(Execution execution) {
     ClusterResource resource = resource(execution.decision());
-    ReconcileResult result =
-        planner.complete(execution.decision(), execution.outcomes(), requests.now(), cache);
+    ReconcileResult result = complete(execution);
     completed = Optional.of(result);
     retries = retries.withWrites(result.retries().all());
     for (ClusterEvent event : result.events()) {
@@ -353,6 +355,32 @@ public final class ReconcileRun {
     ReconcileReport summary = summary("");
     Requeue removal = status.removeTokens(resource, result.usedTokens());
     return new ReconcileRunResult(result.requeue().or(removal), summary, memory());
+  }
+
+  /**
+   * Computes the status and the events. Their advice can depend on whether more pods could be
+   * scheduled. That is read only now, because only the status shows that it is needed, and because
+   * no step should wait for it.
+   */
+  private ReconcileResult complete(Execution execution) {
+    ReconcileDecision decision = execution.decision();
+    ObservedCluster cluster = decision.observed();
+    ReconcileResult result =
+        planner.complete(decision, execution.outcomes(), requests.now(), cache);
+    if (!survey.isOutdated(cluster, requests.now())) {
+      return result;
+    }
+    if (!SchedulingRoomSurvey.isNeededFor(
+        result.status().orElse(cluster.status()), cluster.resource())) {
+      survey = SchedulingRoomSurvey.NONE;
+      return result;
+    }
+
+    IoRequest read = new IoRequest.ReadSchedulingRoom(SchedulingRoomSurvey.query(cluster));
+    var resources = requests.call(read, IoResponse.SchedulingRoomRead.class).resources();
+    survey = survey.after(cluster, resources, requests.now());
+    return planner.complete(
+        decision.withSchedulingRoom(survey.room()), execution.outcomes(), requests.now(), cache);
   }
 
   // Reconciles that end without a status.
@@ -455,7 +483,8 @@ public final class ReconcileRun {
         currentRetries(),
         status.unsavedTrial(),
         firstKeyReading,
-        service);
+        service,
+        survey);
   }
 
   private ReconcileReport summary(String earlyEndReason) {

@@ -111,6 +111,8 @@ public final class ReconcileCluster {
           new IoResponse.DryRunCompleted(rejections(owner, steps));
       case IoRequest.CheckSuccessors(var query) ->
           new IoResponse.SuccessorsChecked(checkSuccessors(key, query));
+      case IoRequest.ReadSchedulingRoom(var query) ->
+          new IoResponse.SchedulingRoomRead(unwatchedReader.read(key, query));
       case IoRequest.VerifyVersions(var seen) ->
           new IoResponse.VersionsRead(versionReader.read(key, seen));
       case IoRequest.Write(var owner, var step) -> fenced(() -> writer.write(owner, step));

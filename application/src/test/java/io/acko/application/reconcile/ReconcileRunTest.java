@@ -281,7 +281,8 @@ class ReconcileRunTest {
         memory.retries(),
         memory.unsavedTrial(),
         memory.firstKeyReading(),
-        ServiceState.NONE);
+        ServiceState.NONE,
+        memory.survey());
   }
 
   private static StepOutcome superseded() {
@@ -349,7 +350,8 @@ class ReconcileRunTest {
             memory.retries(),
             memory.unsavedTrial(),
             memory.firstKeyReading(),
-            ServiceState.NONE);
+            ServiceState.NONE,
+            memory.survey());
 
     run(forced, ReconcileRunTest::rejectingRemoval);
 
@@ -551,6 +553,7 @@ class ReconcileRunTest {
             case IoRequest.ReadConfig _ -> throw new IllegalStateException();
             case IoRequest.VerifyVersions _ ->
                 new IoResponse.VersionsRead(new Read(ObservedResourceVersions.of(view)));
+            case IoRequest.ReadSchedulingRoom _ -> throw new AssertionError("no room is lacking");
             case IoRequest.CheckSuccessors(var query) -> AdmittedSuccessors.of(query);
             case IoRequest.DryRunApply(var _, var steps) ->
                 new IoResponse.DryRunCompleted(steps.stream().flatMap(this::rejection).toList());

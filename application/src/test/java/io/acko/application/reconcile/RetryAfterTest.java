@@ -177,6 +177,7 @@ class RetryAfterTest {
           asked.add(call.getClass());
           return switch (call) {
             case IoRequest.Observe _ -> new IoResponse.Observed(new ReadResult.Found<>(seen));
+            case IoRequest.ReadSchedulingRoom _ -> throw new AssertionError("no room is lacking");
             case IoRequest.CheckSuccessors _ -> throw new AssertionError("no pod is restarted");
             case IoRequest.DryRunApply _ -> new IoResponse.DryRunCompleted(List.of());
             case IoRequest.VerifyVersions _ ->

@@ -361,6 +361,7 @@ class StaleCacheGuardTest {
     return switch (call) {
       case IoRequest.Observe _ -> new IoResponse.Observed(new ReadResult.Found<>(view));
       case IoRequest.ReadNodes _ -> new IoResponse.NodesRead(view.aerospike().nodes());
+      case IoRequest.ReadSchedulingRoom _ -> throw new AssertionError("no room is lacking");
       case IoRequest.CheckSuccessors(var query) -> AdmittedSuccessors.of(query);
       case IoRequest.DryRunApply _ -> new IoResponse.DryRunCompleted(List.of());
       case IoRequest.VerifyVersions _ -> new IoResponse.VersionsRead(latest.apply(view));

@@ -286,7 +286,7 @@ final class RestorePolicy {
                     "The backup has %d MiB per replica, and %s"
                         .formatted(
                             Math.ceilDiv(namespace.dataBytes(), 1 << 20),
-                            room.get().explain(breach))));
+                            room.get().explain(breach, cluster.observed().schedulingRoom()))));
   }
 
   private BackupPlan ended(JobResult result) {

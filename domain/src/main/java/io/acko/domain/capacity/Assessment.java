@@ -1,5 +1,6 @@
 package io.acko.domain.capacity;
 
+import io.acko.domain.observation.SchedulingRoom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -139,29 +140,34 @@ public record Assessment(
 
   /**
    * Returns alternative edits, each of which is just enough to make the records fit; empty if there
-   * are none.
+   * are none. The Kubernetes nodes are not considered.
    */
   public List<String> remedies() {
-    return new Remedies(this).find();
+    return remedies(SchedulingRoom.UNKNOWN);
   }
 
-  /** Returns the remedies as one clause. */
-  public String advice() {
-    List<String> remedies = remedies();
+  private List<String> remedies(SchedulingRoom room) {
+    return new Remedies(this, room).find().stream().map(Remedy::text).toList();
+  }
+
+  /** Returns the remedies that suit the Kubernetes nodes, as one clause. */
+  public String advice(SchedulingRoom room) {
+    List<String> remedies = remedies(room);
     return remedies.isEmpty()
         ? "neither a higher limit nor more pods would be enough, so add storage"
         : String.join(", or ", remedies);
   }
 
   /**
-   * Like {@link #advice()}, but does not ask for room that the spec already has.
+   * Like {@link #advice(SchedulingRoom)}, but does not ask for room that the spec already has.
    *
    * @param size the number of pods in the spec
    * @param specified gives a node the limits of the spec
    * @param restartsFirst whether the pods can restart before this change, which larger storage and
    *     more memory require
    */
-  public String advice(int size, UnaryOperator<NodeCapacity> specified, boolean restartsFirst) {
+  public String advice(
+      SchedulingRoom room, int size, UnaryOperator<NodeCapacity> specified, boolean restartsFirst) {
     int added = change == Change.REMOVAL ? 0 : Math.max(0, size - before.layout().nodes().size());
     boolean restarts = restartsFirst && (change == Change.START || before.allowsRestart());
     UnaryOperator<Layout> withRoom =
@@ -180,7 +186,7 @@ public record Assessment(
             withRoom.apply(after));
     return later.breaches().isEmpty()
         ? "the spec already has enough room for this, once all its pods run and have its settings"
-        : later.advice();
+        : later.advice(room);
   }
 
   /** Returns the part of a message that states when the breach would occur. */
@@ -196,8 +202,8 @@ public record Assessment(
   }
 
   /** Describes a breach and what avoids it. */
-  public String explain(Usage breach) {
-    return describe(breach) + "; " + advice();
+  public String explain(Usage breach, SchedulingRoom room) {
+    return describe(breach) + "; " + advice(room);
   }
 
   /** Returns the same change after {@code eviction-reset}, which lets evicted records return. */

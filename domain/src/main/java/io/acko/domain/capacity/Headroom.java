@@ -1,6 +1,7 @@
 package io.acko.domain.capacity;
 
 import io.acko.domain.observation.CapacitySetting;
+import io.acko.domain.observation.SchedulingRoom;
 import io.acko.domain.spec.ClusterSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,8 +68,8 @@ public record Headroom(ClusterCapacity cluster, Set<String> namespaces) {
   }
 
   /** Returns one edit of sizes and limits that gives the present pods enough room, if any does. */
-  public Optional<String> settings() {
-    return new Remedies(cluster.withLimits(List.of(), node -> node))
+  public Optional<LargerSizes> settings() {
+    return new Remedies(cluster.withLimits(List.of(), node -> node), SchedulingRoom.UNKNOWN)
         .settingsFor(withReserve()::breaches);
   }
 

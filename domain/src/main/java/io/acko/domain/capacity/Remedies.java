@@ -1,7 +1,10 @@
 package io.acko.domain.capacity;
 
 import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.capacity.LargerSizes.Target;
+import io.acko.domain.capacity.LargerSizes.Value;
 import io.acko.domain.observation.CapacitySetting;
+import io.acko.domain.observation.SchedulingRoom;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ShellWord;
 import java.util.ArrayList;
@@ -36,23 +39,28 @@ final class Remedies {
   /** The server rejects a {@code filesize} above 2 TiB. */
   private static final long MAX_FILE_MEBIBYTES = 2L << 20;
 
-  private static final String WAIT = "wait until then";
-  private static final String REVERT = "revert the edit, ";
+  private static final Remedy WAIT =
+      new Remedy(Remedy.Kind.WAIT, "wait until then", /* missingNodes= */ 0);
 
   private final ClusterCapacity measured;
   private final Assessment assessment;
   private final List<Usage> breaches;
+  private final SchedulingRoom room;
 
-  /** A setting with its new value, and the layout that has it. */
-  private record Edit(String text, Layout layout) {}
+  /** Settings with their new values, and the layout that has them. */
+  private record Edit(List<Value> values, Layout layout) {}
 
-  Remedies(Assessment assessment) {
+  Remedies(Assessment assessment, SchedulingRoom room) {
+    this.room = room;
     this.measured = assessment.before();
     this.assessment = assessment.grownBy(RESERVE);
     this.breaches = this.assessment.breaches();
   }
 
-  List<String> find() {
+  /**
+   * Returns the remedies. One that needs more Kubernetes nodes is listed only if no other helps.
+   */
+  List<Remedy> find() {
     if (breaches.isEmpty()) {
       return List.of();
     }
@@ -60,12 +68,16 @@ final class Remedies {
     if (cutoff.isPresent()) {
       return endCutoff(cutoff.get().namespace());
     }
-    return Stream.of(morePods(), higherLimits(), largerStorage(), refill())
-        .flatMap(Optional::stream)
-        // The remedies are joined with "or", and those that need a revert come last. In "revert the
-        // edit, do A, or do B", the user could think that B needs the revert too.
-        .sorted(Comparator.comparing(remedy -> remedy.startsWith(REVERT)))
-        .toList();
+    List<Remedy> all =
+        Stream.of(morePods(), higherLimits(), largerStorage(), refill())
+            .flatMap(Optional::stream)
+            // The remedies are joined with "or", and those that need a revert come last. In "revert
+            // the
+            // edit, do A, or do B", the user could think that B needs the revert too.
+            .sorted(Comparator.comparing(remedy -> remedy.kind() == Remedy.Kind.ACT_AFTER_REVERT))
+            .toList();
+    List<Remedy> possible = all.stream().filter(remedy -> remedy.missingNodes() == 0).toList();
+    return possible.isEmpty() ? all : possible;
   }
 
   private boolean fits(Layout layout) {
@@ -82,9 +94,9 @@ final class Remedies {
    * cutoff. After a reset, a start loads the evicted records again, so more room may be needed
    * first.
    */
-  private List<String> endCutoff(String namespace) {
+  private List<Remedy> endCutoff(String namespace) {
     String command = new AdminCommand.EvictionReset(namespace).command().text();
-    String reset = "run asinfo -v " + ShellWord.quoted(command) + " in one pod";
+    Remedy reset = Remedy.of("run asinfo -v " + ShellWord.quoted(command) + " in one pod");
     Assessment afterReset = assessment.withoutCutoff(namespace);
     boolean fitsAfterReset =
         afterReset.breaches().stream().noneMatch(breach -> breach.namespace().equals(namespace));
@@ -95,27 +107,38 @@ final class Remedies {
       return List.of(reset);
     }
 
-    List<String> room = new Remedies(afterReset).find();
-    return room.stream()
-        .filter(remedy -> !remedy.equals(WAIT))
-        .map(remedy -> remedy + ", then " + reset)
-        .toList();
+    return new Remedies(afterReset, room)
+        .find().stream()
+            .filter(remedy -> remedy.kind() != Remedy.Kind.WAIT)
+            .map(remedy -> remedy.followedBy(reset))
+            .toList();
   }
 
-  private Optional<String> morePods() {
+  private Optional<Remedy> morePods() {
     int present = assessment.before().layout().nodes().size();
     if (assessment.change() == Assessment.Change.REMOVAL) {
-      return Optional.of("keep " + present + " pods");
+      return Optional.of(Remedy.of("keep " + present + " pods"));
     }
     Layout layout = assessment.after();
     for (int size = present + 1; size <= ClusterSpec.MAX_SIZE; size++) {
       layout = layout.withMore(List.of("pod " + size));
       if (fits(layout)) {
-        return Optional.of(
-            inOwnChange("raise spec.size to " + Math.max(size, sizeWithoutWarning())));
+        // A size that also ends the warning is better, unless only the smaller one is possible.
+        int ample = Math.max(size, sizeWithoutWarning());
+        boolean onlySmaller =
+            room.missingNodes(present, size) == 0 && room.missingNodes(present, ample) > 0;
+        return Optional.of(inOwnChange(scaleUp(present, onlySmaller ? size : ample)));
       }
     }
     return Optional.empty();
+  }
+
+  private Remedy scaleUp(int from, int to) {
+    int missing = room.missingNodes(from, to);
+    return new Remedy(
+        Remedy.Kind.ACT,
+        SchedulingRoom.afterProviding(missing, "raise spec.size to " + to),
+        missing);
   }
 
   /**
@@ -136,9 +159,9 @@ final class Remedies {
    * Returns one edit after which no breach is left; empty if there is none, or none is needed. The
    * edit raises sizes and not percentages, because a higher percentage only uses up the reserve.
    */
-  Optional<String> settingsFor(Function<Layout, List<Usage>> breachesOf) {
+  Optional<LargerSizes> settingsFor(Function<Layout, List<Usage>> breachesOf) {
     Layout layout = assessment.after();
-    List<String> edits = new ArrayList<>();
+    List<Value> edits = new ArrayList<>();
     for (Usage first : new Forecast(breachesOf.apply(layout)).peaks()) {
       Function<Layout, Optional<Usage>> worst =
           other ->
@@ -156,12 +179,12 @@ final class Remedies {
       if (edit.isEmpty()) {
         return Optional.empty();
       }
-      edits.addFirst(edit.get().text());
+      edits.addAll(0, edit.get().values());
       layout = edit.get().layout();
     }
     return edits.isEmpty() || !breachesOf.apply(layout).isEmpty()
         ? Optional.empty()
-        : Optional.of("set " + String.join(" and ", edits));
+        : Optional.of(new LargerSizes(edits));
   }
 
   /** Returns whether the same size decides both usages. */
@@ -192,21 +215,19 @@ final class Remedies {
         breach.pod(), breach.namespace(), breach.set(), limit, size * breach.ratio(), size, size);
   }
 
-  private Optional<String> higherLimits() {
+  private Optional<Remedy> higherLimits() {
     Layout layout = assessment.after();
-    List<String> edits = new ArrayList<>();
+    List<Value> edits = new ArrayList<>();
     // Each edit removes at least one breach.
     for (int i = 0; i < breaches.size() && !fits(layout); i++) {
       Optional<Edit> edit = raise(assessment.with(layout).breaches().getFirst(), layout);
       if (edit.isEmpty()) {
         return Optional.empty();
       }
-      edits.add(edit.get().text());
+      edits.addAll(edit.get().values());
       layout = edit.get().layout();
     }
-    return fits(layout)
-        ? Optional.of(settingChange("set " + String.join(" and ", edits)))
-        : Optional.empty();
+    return fits(layout) ? Optional.of(settingChange(edits)) : Optional.empty();
   }
 
   /** Returns an edit that moves the breached limit just beyond the expected usage, if possible. */
@@ -231,12 +252,14 @@ final class Remedies {
       case INDEXES ->
           edit(
               breach,
+              bytes,
               mebibytes + "M",
               layout,
               limits -> limits.with(CapacitySetting.INDEXES_MEMORY_BUDGET, bytes));
       case SET_RECORDS ->
           edit(
               breach,
+              records,
               String.valueOf(records),
               layout,
               limits ->
@@ -245,6 +268,7 @@ final class Remedies {
       case SET_BYTES ->
           edit(
               breach,
+              bytes,
               mebibytes + "M",
               layout,
               limits ->
@@ -254,7 +278,7 @@ final class Remedies {
           canRestart()
               ? Optional.of(
                   new Edit(
-                      "%s to %dMi".formatted(breach.limit().setting(), mebibytes),
+                      List.of(podMemory(breach, mebibytes)),
                       restartedWith(layout, node -> node.withPodLimit((double) bytes))))
               : Optional.empty();
       case EVICTION_CUTOFF, FREE_BLOCKS -> Optional.empty();
@@ -266,25 +290,36 @@ final class Remedies {
     if (value <= 0 || value >= 100) {
       return Optional.empty();
     }
-    return edit(breach, String.valueOf(value), layout, limits -> limits.with(setting, value));
+    return edit(
+        breach, value, String.valueOf(value), layout, limits -> limits.with(setting, value));
   }
 
   private Optional<Edit> edit(
-      Usage breach, String value, Layout layout, UnaryOperator<NamespaceLimits> change) {
+      Usage breach,
+      long amount,
+      String value,
+      Layout layout,
+      UnaryOperator<NamespaceLimits> change) {
     String owner = breach.set().isEmpty() ? "" : " of set " + breach.set();
+    String text = breach.limit().setting() + owner + " to " + value + in(breach);
     return Optional.of(
         new Edit(
-            breach.limit().setting() + owner + " to " + value + in(breach),
+            List.of(new Value(Target.LIMIT, breach, amount, text, "")),
             layout.withLimits(breach.namespace(), change)));
   }
 
-  private Optional<String> largerStorage() {
+  private static Value podMemory(Usage breach, long mebibytes) {
+    String text = "%s to %dMi".formatted(Limit.POD_MEMORY.setting(), mebibytes);
+    return new Value(Target.POD_MEMORY, breach, mebibytes * Usage.MEBIBYTE, text, "");
+  }
+
+  private Optional<Remedy> largerStorage() {
     Usage breach = breaches.getFirst();
     if (limits(breach).medium() == NamespaceLimits.Medium.DEVICES || !canRestart()) {
       return Optional.empty();
     }
     return enlarge(breach, assessment.after(), this::fits)
-        .map(edit -> settingChange("set " + edit.text()));
+        .map(edit -> settingChange(edit.values()));
   }
 
   /** Returns the edit for the smallest storage that fits. */
@@ -316,39 +351,50 @@ final class Remedies {
     if (onDisk && mebibytes > MAX_FILE_MEBIBYTES) {
       return Optional.empty();
     }
-    String text =
+    long bytes = mebibytes * Usage.MEBIBYTE;
+    Value value =
         switch (limits.medium()) {
           case FILES ->
-              "filesize to %dM%s and raise the volume's size if the spec has less than %dMi for %s"
-                  .formatted(
-                      mebibytes,
-                      in(breach),
-                      mebibytes,
-                      limits.parts() == 1 ? "the file" : "each file");
-          case MEMORY -> "data-size to %dM%s".formatted(mebibytes, in(breach));
+              new Value(
+                  Target.FILE_SIZE,
+                  breach,
+                  bytes,
+                  "filesize to %dM%s".formatted(mebibytes, in(breach)),
+                  " and raise the volume's size if the spec has less than %dMi for %s"
+                      .formatted(mebibytes, limits.parts() == 1 ? "the file" : "each file"));
+          case MEMORY ->
+              new Value(
+                  Target.DATA_SIZE,
+                  breach,
+                  bytes,
+                  "data-size to %dM%s".formatted(mebibytes, in(breach)),
+                  "");
           case DEVICES ->
-              "the volume size of each device to %dMi%s, then run acko restart"
-                  .formatted(mebibytes, in(breach));
+              new Value(
+                  Target.DEVICE_SIZE,
+                  breach,
+                  bytes,
+                  "the volume size of each device to %dMi%s".formatted(mebibytes, in(breach)),
+                  ", then run acko restart");
         };
-    Edit edit = new Edit(text, enlarged.apply(blocks));
-    return Optional.of(limits.inMemory() ? withMemory(edit, breach.pod()) : edit);
+    Edit edit = new Edit(List.of(value), enlarged.apply(blocks));
+    return Optional.of(limits.inMemory() ? withMemory(edit, breach) : edit);
   }
 
   /**
    * Adds a higher memory limit if the larger storage needs it, because validation requires that.
    */
-  private static Edit withMemory(Edit storage, String pod) {
-    NodeCapacity node = storage.layout().node(pod).orElseThrow();
+  private static Edit withMemory(Edit storage, Usage breach) {
+    NodeCapacity node = storage.layout().node(breach.pod()).orElseThrow();
     Map<String, NamespaceLimits> limits = new TreeMap<>();
     node.namespaces().forEach((name, one) -> limits.put(name, one.limits()));
     double needed = (double) Sizing.memoryBytes(limits);
     if (node.memory().podLimitBytes() == 0 || needed <= node.memory().podLimitBytes()) {
       return storage;
     }
+    Value memory = podMemory(breach, roundedUp(needed / Usage.MEBIBYTE));
     return new Edit(
-        "%s to %dMi and %s"
-            .formatted(
-                Limit.POD_MEMORY.setting(), roundedUp(needed / Usage.MEBIBYTE), storage.text()),
+        Stream.concat(Stream.of(memory), storage.values().stream()).toList(),
         storage.layout().withEach(one -> one.withPodLimit(needed)));
   }
 
@@ -356,7 +402,7 @@ final class Remedies {
    * Suggests a refill if the records then fit. A refill can help because a pod that starts empty
    * loads no deleted records.
    */
-  private Optional<String> refill() {
+  private Optional<Remedy> refill() {
     Layout layout = assessment.after();
     long starting = layout.nodes().stream().filter(NodeCapacity::starts).count();
 
@@ -365,7 +411,7 @@ final class Remedies {
     if (starting == 0 || !layout.holdsAllReplicasWithout(starting) || !fits(emptied)) {
       return Optional.empty();
     }
-    return Optional.of("for a restart, use spec.lifecycle.onPlannedRestart: Refill");
+    return Optional.of(Remedy.of("for a restart, use spec.lifecycle.onPlannedRestart: Refill"));
   }
 
   /**
@@ -391,7 +437,8 @@ final class Remedies {
     return assessment.before().allowsRestart();
   }
 
-  private String settingChange(String remedy) {
+  private Remedy settingChange(List<Value> values) {
+    Remedy remedy = Remedy.of(new LargerSizes(values).text());
     return assessment.change() == Assessment.Change.LIMITS ? remedy : inOwnChange(remedy);
   }
 
@@ -400,9 +447,9 @@ final class Remedies {
    * fit with a new replication factor or limit, the operator blocks the whole spec. A remedy in
    * that spec, such as more pods, would be blocked too, so it must be a separate change.
    */
-  private String inOwnChange(String remedy) {
+  private Remedy inOwnChange(Remedy remedy) {
     return switch (assessment.change()) {
-      case REPLICAS, LIMITS -> REVERT + remedy + ", then repeat the edit";
+      case REPLICAS, LIMITS -> remedy.afterRevert();
       case ABSENCE, START, REMOVAL, RESTORE -> remedy;
     };
   }

@@ -33,6 +33,8 @@ import java.util.function.Consumer;
  *     period while their server ran
  * @param successors whether the replacements of running pods could start; present only in a
  *     reconcile that is about to restart those pods
+ * @param schedulingRoom whether more or larger pods could be scheduled; known only while the
+ *     cluster lacks room
  */
 public record KubernetesState(
     SortedMap<ObjectRef, ObservedObject> objects,
@@ -47,7 +49,8 @@ public record KubernetesState(
     Optional<String> operatorNamespace,
     Set<Uid> evictedPods,
     Set<Uid> forceDeletedPods,
-    Optional<SuccessorFacts> successors) {
+    Optional<SuccessorFacts> successors,
+    SchedulingRoom schedulingRoom) {
 
   public KubernetesState {
     objects = ImmutableSortedMap.copyOf(objects);
@@ -115,6 +118,10 @@ public record KubernetesState(
     return with(copy -> copy.successors = Optional.of(facts));
   }
 
+  KubernetesState withSchedulingRoom(SchedulingRoom room) {
+    return with(copy -> copy.schedulingRoom = room);
+  }
+
   private KubernetesState with(Consumer<Builder> change) {
     Builder copy = new Builder();
     change.accept(copy);
@@ -135,6 +142,7 @@ public record KubernetesState(
     private Set<Uid> evictedPods = evictedPods();
     private Set<Uid> forceDeletedPods = forceDeletedPods();
     private Optional<SuccessorFacts> successors = successors();
+    private SchedulingRoom schedulingRoom = schedulingRoom();
 
     KubernetesState build() {
       return new KubernetesState(
@@ -150,7 +158,8 @@ public record KubernetesState(
           operatorNamespace,
           evictedPods,
           forceDeletedPods,
-          successors);
+          successors,
+          schedulingRoom);
     }
   }
 }

@@ -48,7 +48,8 @@ public record ObservedCluster(
             /* operatorNamespace= */ Optional.empty(),
             /* evictedPods= */ Set.of(),
             /* forceDeletedPods= */ Set.of(),
-            /* successors= */ Optional.empty()),
+            /* successors= */ Optional.empty(),
+            SchedulingRoom.UNKNOWN),
         AerospikeState.NOT_QUERIED);
   }
 
@@ -321,6 +322,14 @@ public record ObservedCluster(
   /** Adds the answer to the question whether the pods that are about to stop could start again. */
   public ObservedCluster withSuccessors(SuccessorFacts facts) {
     return with(kubernetes.withSuccessors(facts));
+  }
+
+  public SchedulingRoom schedulingRoom() {
+    return kubernetes.schedulingRoom();
+  }
+
+  public ObservedCluster withSchedulingRoom(SchedulingRoom room) {
+    return room.equals(schedulingRoom()) ? this : with(kubernetes.withSchedulingRoom(room));
   }
 
   /** Returns the PersistentVolume names of a pod by PVC name. */

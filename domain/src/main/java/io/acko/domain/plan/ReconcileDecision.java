@@ -5,6 +5,7 @@ import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.breaker.CircuitBreakerEvent;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.SchedulingRoom;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PossibleDataLoss;
@@ -48,8 +49,17 @@ public record ReconcileDecision(
   }
 
   public ReconcileDecision withPdbClosing(PdbClosing result) {
+    return with(observed, result);
+  }
+
+  /** Returns the decision with a newer answer, on which only the advice in the status depends. */
+  public ReconcileDecision withSchedulingRoom(SchedulingRoom room) {
+    return with(observed.withSchedulingRoom(room), pdbClosing);
+  }
+
+  private ReconcileDecision with(ObservedCluster cluster, PdbClosing result) {
     return new ReconcileDecision(
-        observed,
+        cluster,
         mode,
         specAccepted,
         plan,

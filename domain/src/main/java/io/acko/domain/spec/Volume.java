@@ -1,6 +1,9 @@
 package io.acko.domain.spec;
 
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.json.Quantity;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -81,6 +84,21 @@ public record Volume(
   /** Returns whether the volume is a raw block device. */
   public boolean isBlock() {
     return source instanceof VolumeSource.PvcTemplate claim && claim.isBlock();
+  }
+
+  /**
+   * Returns the size in bytes, if the spec gives one. The volumes of the present pods may be
+   * larger, but the operator ensures only this size for the PVC of a later pod.
+   */
+  public Optional<BigDecimal> specifiedSize() {
+    return switch (source) {
+      case VolumeSource.PvcTemplate claim -> Quantity.parse(claim.size());
+      case VolumeSource.PassedThrough(String field, JsonValue body) ->
+          field.equals("emptyDir")
+              ? body.asMap().text("sizeLimit").flatMap(Quantity::parse)
+              : Optional.empty();
+      case VolumeSource.Missing _ -> Optional.empty();
+    };
   }
 
   /** Returns whether the volume is a path on the Kubernetes node. */

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Clusters;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.CapacitySetting;
+import io.acko.domain.observation.SchedulingRoom;
 import io.acko.domain.spec.RestoreSpec;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -126,8 +128,8 @@ class ForecastTest {
                                 dead(3 * DATA)))
                     .restarted(List.of()));
 
-    assertThat(start.advice()).doesNotContain("eviction-reset");
-    assertThat(assess(Limit.EVICTION_CUTOFF, TIGHT, Kind.COLD_START).advice())
+    assertThat(start.advice(SchedulingRoom.UNKNOWN)).doesNotContain("eviction-reset");
+    assertThat(assess(Limit.EVICTION_CUTOFF, TIGHT, Kind.COLD_START).advice(SchedulingRoom.UNKNOWN))
         .contains("eviction-reset");
   }
 
@@ -137,7 +139,9 @@ class ForecastTest {
     Assessment last = enlarging(LAST, /* withDeadRecords= */ LAST);
 
     assertThat(first.breaches()).extracting(Usage::pod).containsExactlyInAnyOrder("a", "b");
-    assertThat(first.advice()).contains("stop-writes-used-pct").doesNotContain("filesize");
+    assertThat(first.advice(SchedulingRoom.UNKNOWN))
+        .contains("stop-writes-used-pct")
+        .doesNotContain("filesize");
     assertThat(last.breaches()).isEmpty();
   }
 
@@ -217,6 +221,16 @@ class ForecastTest {
   }
 
   @Test
+  void adviceHasMorePodsOnlyIfTheyCouldBeScheduled() {
+    SchedulingRoom none =
+        new SchedulingRoom(List.of(2, 3, 4, 5, 6, 7, 8), 0, Optional.of(Instant.EPOCH));
+
+    assertThat(assess(Limit.USED, TIGHT, Kind.LOWER_LIMIT).advice(none))
+        .contains("set filesize")
+        .doesNotContain("spec.size");
+  }
+
+  @Test
   void adviceNamesTheVolumeAndEndsWithWhatNeedsARevert() {
     assertThat(assess(Limit.USED, TIGHT, Kind.LOWER_LIMIT).remedies())
         .satisfiesExactly(
@@ -230,7 +244,9 @@ class ForecastTest {
     Assessment onePercent =
         cluster(Limit.USED, WIDE).withLimits(PODS, node -> node(node.pod(), Limit.USED, 0.05));
 
-    assertThat(onePercent.advice()).contains("stop-writes-used-pct").doesNotContain("filesize");
+    assertThat(onePercent.advice(SchedulingRoom.UNKNOWN))
+        .contains("stop-writes-used-pct")
+        .doesNotContain("filesize");
   }
 
   @Test

@@ -114,20 +114,12 @@ final class CapacityRules {
         available.divide(MEBIBYTE, 0, RoundingMode.FLOOR));
   }
 
-  /**
-   * Returns the size of a volume in bytes, if the spec gives one. The volumes of the present pods
-   * may be larger, but the operator ensures only this size for the PVC of a later pod.
-   */
+  /** Ignores an invalid size of a PVC, which another rule reports. */
   private static Optional<BigDecimal> specifiedSize(Volume volume) {
-    return switch (volume.source()) {
-      case VolumeSource.PvcTemplate claim ->
-          Optional.of(claim.size()).filter(PvcRules::isSize).flatMap(Quantity::parse);
-      case VolumeSource.PassedThrough(String field, JsonValue body) ->
-          field.equals("emptyDir")
-              ? body.asMap().text("sizeLimit").flatMap(Quantity::parse)
-              : Optional.empty();
-      case VolumeSource.Missing _ -> Optional.empty();
-    };
+    return volume.source() instanceof VolumeSource.PvcTemplate claim
+            && !PvcRules.isSize(claim.size())
+        ? Optional.empty()
+        : volume.specifiedSize();
   }
 
   static SpecField memoryLimit(ValidationInput input) {

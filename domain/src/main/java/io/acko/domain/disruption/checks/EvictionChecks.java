@@ -1,5 +1,6 @@
 package io.acko.domain.disruption.checks;
 
+import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.Effect;
@@ -41,6 +42,9 @@ public final class EvictionChecks {
   private static final Set<SafetyCheck> WITHOUT_CONSENT =
       Set.of(SafetyCheck.USAGE_KNOWN, SafetyCheck.ENOUGH_CAPACITY);
 
+  private static final Set<SafetyCheck> OF_ROOM =
+      Set.of(SafetyCheck.ENOUGH_CAPACITY, SafetyCheck.NO_RECORDS_EVICTED);
+
   /**
    * How long a pod must be unready to count as broken. Without this delay, a single crash would
    * change the PDB and then change it back.
@@ -77,6 +81,21 @@ public final class EvictionChecks {
         // Inexact counts during a bulk load are routine, like migrations, and end by themselves.
         .filter(risk -> risk.check() != SafetyCheck.REPLICAS_COUNTED)
         .map(EvictionChecks::explain);
+  }
+
+  /** Returns the Aerospike namespaces whose lack of room is the cause of the {@link #refusal}. */
+  public List<String> namespacesWithoutRoom() {
+    if (risk(1).filter(risk -> OF_ROOM.contains(risk.check())).isEmpty()) {
+      return List.of();
+    }
+    return context.members().stream()
+        .flatMap(pod -> CapacityFacts.of(context.evicting(List.of(pod))).known().stream())
+        .flatMap(facts -> facts.ofEffect().stream())
+        .flatMap(forecast -> forecast.breaches().stream())
+        .map(breach -> breach.namespace())
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   private static Obstacle explain(FailedSafetyCheck risk) {

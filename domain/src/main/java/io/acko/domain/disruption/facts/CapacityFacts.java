@@ -36,8 +36,8 @@ import java.util.stream.Stream;
  */
 public final class CapacityFacts {
   /**
-   * Once the PDB refuses pod evictions, the evictions are allowed again only if 2% more data would
-   * fit. Otherwise small changes of the usage would toggle the PDB.
+   * Once the PDB refuses pod evictions for lack of room, the evictions are allowed again only if 2%
+   * more data would fit. Otherwise small changes of the usage would toggle the PDB.
    */
   private static final double HYSTERESIS = 1.02;
 
@@ -76,6 +76,7 @@ public final class CapacityFacts {
     ClusterResource resource = context.observed().resource();
     ClusterSpec requested = resource.requestedSpec();
     return assessment.advice(
+        context.observed().schedulingRoom(),
         Math.min(requested.size(), ClusterSpec.MAX_SIZE),
         node ->
             context
@@ -126,8 +127,14 @@ public final class CapacityFacts {
   }
 
   private List<Assessment> ofEviction(List<String> pods) {
+    // Only a refusal for lack of room has a subject, which names the namespaces.
     boolean refused =
-        context.observed().status().problem(Reason.EVICTION_WOULD_LOSE_DATA).isPresent();
+        context
+            .observed()
+            .status()
+            .problem(Reason.EVICTION_WOULD_LOSE_DATA)
+            .filter(refusal -> !refusal.subjects().isEmpty())
+            .isPresent();
     ClusterCapacity judged = refused ? cluster.grownBy(HYSTERESIS) : cluster;
     // The StatefulSets create an evicted pod from the last accepted spec.
     ClusterSpec accepted =

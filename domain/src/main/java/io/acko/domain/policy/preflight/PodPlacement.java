@@ -19,6 +19,7 @@ import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.state.topology.RackStatefulSet;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -197,6 +198,23 @@ record PodPlacement(
     }
     SchedulingCheck.Change unchanged = new SchedulingCheck.Change(set, other, other);
     return new PodPlacement(observed, facts, preflights, unchanged, name, stopsNow, assumed);
+  }
+
+  /** Returns this placement in a cluster in which no pod stops, as a basis for further pods. */
+  PodPlacement withoutStop() {
+    Assumed next = new Assumed(/* stopped= */ "", assumed.scheduled());
+    return new PodPlacement(observed, facts, preflights, change, pod, stopsNow, next);
+  }
+
+  /** Returns how much more memory each of these pods could request on its Kubernetes node. */
+  double spareMemoryBytes(List<String> pods) {
+    List<JsonObject> hosts = pods.stream().flatMap(one -> nodeOf(one).stream()).toList();
+    return hosts.stream()
+        .mapToDouble(
+            host -> room(host, "memory").doubleValue() / Collections.frequency(hosts, host))
+        .map(bytes -> Math.max(0, bytes))
+        .min()
+        .orElse(0);
   }
 
   /** Returns this placement after the scheduler has given a Kubernetes node to a Pending pod. */

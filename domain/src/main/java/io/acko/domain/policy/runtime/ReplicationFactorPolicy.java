@@ -172,7 +172,11 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
       case Reading.Known<Assessment>(Assessment replicas) ->
           replicas.breaches().stream()
               .findFirst()
-              .map(breach -> notApplied(Reason.INSUFFICIENT_CAPACITY, replicas.explain(breach)));
+              .map(
+                  breach ->
+                      notApplied(
+                          Reason.INSUFFICIENT_CAPACITY,
+                          replicas.explain(breach, context.observed().schedulingRoom())));
     };
   }
 

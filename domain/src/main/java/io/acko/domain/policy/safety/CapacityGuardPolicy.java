@@ -72,7 +72,7 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
       return PolicyResult.waitFor(
           breach.evicts() ? Reason.SPEC_WOULD_LOSE_DATA : Reason.INSUFFICIENT_CAPACITY,
           new Obstacle(
-              NOT_APPLIED + rack.explain(breach),
+              NOT_APPLIED + rack.explain(breach, context.observed().schedulingRoom()),
               replicasFit ? consent.offer(breaches) : List.of()),
           RECHECK);
     }

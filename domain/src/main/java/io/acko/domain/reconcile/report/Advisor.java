@@ -93,7 +93,8 @@ final class Advisor {
         .or(() -> rejectedSetting(problem))
         .or(() -> cause(problem).map(this::advice))
         .or(() -> obstacle(problem).map(obstacle -> actionOf(obstacle, problem)))
-        .or(() -> health.service().room(problem))
+        .or(() -> health.service().room(problem, input.observed()))
+        .or(() -> RoomAdvice.ofPendingPod(problem, input.observed()))
         .orElse(problem.advice());
   }
 

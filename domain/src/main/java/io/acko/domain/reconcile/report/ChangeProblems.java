@@ -165,7 +165,8 @@ final class ChangeProblems {
 
   /**
    * Reports that the PDB refuses drains because an eviction could lose data or stop writes. The
-   * operator cannot see whether a drain is waiting, so it reports this even without a drain.
+   * operator cannot see whether a drain is waiting, so it reports this even without a drain. The
+   * subject names the Aerospike namespaces that lack room, and is empty for any other cause.
    *
    * <p>The message can include a command with which the user accepts data loss. That command
    * contains an ID that depends on the status, so the ID is computed from {@code next}, the status
@@ -183,9 +184,15 @@ final class ChangeProblems {
             observed.withResource(observed.resource().withStatus(status)),
             input.operatorState(),
             input.now());
-    return new EvictionChecks(context)
+    EvictionChecks checks = new EvictionChecks(context);
+    return checks
         .refusal()
-        .map(obstacle -> new Problem(Reason.EVICTION_WOULD_LOSE_DATA, "", obstacle));
+        .map(
+            obstacle ->
+                new Problem(
+                    Reason.EVICTION_WOULD_LOSE_DATA,
+                    String.join(", ", checks.namespacesWithoutRoom()),
+                    obstacle));
   }
 
   /**

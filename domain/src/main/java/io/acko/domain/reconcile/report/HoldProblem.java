@@ -9,6 +9,7 @@ import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.SchedulingRoom;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.MigrationSettings;
 import io.acko.domain.state.storage.ClusterPvcs;
@@ -134,7 +135,10 @@ final class HoldProblem {
     if (size > observed.spec().size()
         && size <= ClusterSpec.MAX_SIZE
         && !OrderedPodCreation.applies(observed)) {
-      ways.add("raise spec.size to " + size + ", which makes room for the copy");
+      ways.add(
+          SchedulingRoom.afterProviding(
+              observed.schedulingRoom().missingNodes(observed.spec().size(), size),
+              "raise spec.size to " + size + ", which makes room for the copy"));
     }
     Advice advice = Advice.of(String.join("; or ", ways));
     if (ClusterPvcs.of(observed).all().stream().anyMatch(pvc -> absent.contains(pvc.pod()))

@@ -8,6 +8,7 @@ import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.RequestLimit;
+import io.acko.domain.observation.SchedulingRoom;
 import io.acko.domain.observation.ServiceFault;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
@@ -29,7 +30,7 @@ final class PendingCures {
   private static final String IN_SPEC = "the spec already has a change for this, but ";
 
   private static final String STALLED =
-      IN_SPEC + "the migrations make no progress, because a node has no free block; add a pod";
+      IN_SPEC + "the migrations make no progress, because a node has no free block; ";
 
   private static final Set<Category> STOPPING_CATEGORIES =
       Set.of(Category.BREAKER_OPEN, Category.BLOCKED, Category.RETRYING, Category.DYNAMIC_CONFIG);
@@ -62,7 +63,7 @@ final class PendingCures {
         .orElseGet(
             () ->
                 StalledMigrations.needRoomWithoutRestart(input.safety())
-                    ? Advice.of(STALLED)
+                    ? addPod(input.observed())
                     : Advice.AWAIT_CHANGE);
   }
 
@@ -132,6 +133,12 @@ final class PendingCures {
       case RESTART_FAILED -> true;
       default -> false;
     };
+  }
+
+  private static Advice addPod(ObservedCluster observed) {
+    int size = observed.spec().size();
+    int missing = observed.schedulingRoom().missingNodes(size, size + 1);
+    return Advice.of(STALLED + SchedulingRoom.afterProviding(missing, "add a pod"));
   }
 
   private static Advice resume(ObservedCluster observed) {

@@ -3,10 +3,13 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.capacity.ClusterCapacity;
 import io.acko.domain.capacity.Forecast;
 import io.acko.domain.capacity.Headroom;
+import io.acko.domain.capacity.LargerSizes;
 import io.acko.domain.capacity.Layout;
 import io.acko.domain.capacity.TighterLimits;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.failure.Advice;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.SchedulingConstraints;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.BreachedLimit;
@@ -15,17 +18,19 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedStorageUsage;
+import io.acko.domain.observation.SchedulingRoom;
 import io.acko.domain.observation.ServiceState;
-import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.NamespaceStatus;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,16 +40,22 @@ import java.util.stream.Stream;
 /**
  * Gives one piece of advice to all problems that come from a lack of room. The advice starts from
  * the cluster that the spec describes, so it does not ask for room that the spec already has.
+ *
+ * <p>The advice is the first of these that is possible: more pods on the present Kubernetes nodes,
+ * larger sizes, or more Kubernetes nodes. If the operator cannot see the nodes, the user must
+ * choose.
  */
 final class RoomAdvice {
 
   private final ObservedCluster observed;
   private final ClusterCapacity measured;
   private final boolean settled;
+  private final SchedulingRoom room;
 
   private RoomAdvice(ObservedCluster observed, ClusterCapacity measured) {
     this.observed = observed;
     this.measured = measured;
+    this.room = observed.schedulingRoom();
     this.settled =
         observed.pods().size() >= observed.spec().size()
             && observed.pods().stream().allMatch(pod -> ServiceState.isStable(observed, pod));
@@ -62,22 +73,51 @@ final class RoomAdvice {
             .filter(one -> one.lacksRoom() && !evictsWithoutThreshold(one, observed))
             .toList();
     return lacking.contains(problem)
-        ? of(observed).flatMap(room -> room.advice(problem, lacking))
+        ? of(observed).flatMap(advice -> advice.advice(problem, lacking))
         : Optional.empty();
   }
 
   /**
    * Returns whether the spec gives the namespace room that the servers do not have yet, and whether
    * the records then stay below all limits. A warning may remain. It gets new advice only after the
-   * change, because the usage is inexact while partitions migrate.
+   * change, because the usage is inexact while partitions migrate. Pods that cannot be scheduled
+   * are no such room.
    */
   static boolean isInSpec(ObservedCluster observed, String namespace) {
     return of(observed)
-        .map(advice -> advice.addsRoom(namespace) && advice.endsBreaches(namespace))
+        .map(
+            advice ->
+                !isScaleUpStuck(observed)
+                    && advice.addsRoom(namespace)
+                    && advice.endsBreaches(namespace))
         .orElseGet(
             () ->
                 raisedLimits(observed).stream()
                     .anyMatch(limit -> limit.namespace().equals(namespace)));
+  }
+
+  /**
+   * Returns the advice for a Pending pod of a scale-up that cannot finish, if the pods that can run
+   * lack room. The first new pod may have ended the problem for which the user added the pods, so
+   * the Pending pods can be all that the status still reports.
+   */
+  static Optional<Advice> ofPendingPod(Problem problem, ObservedCluster observed) {
+    boolean isUnscheduled =
+        problem.reason() == Reason.POD_PENDING
+            && observed.pod(problem.subject()).filter(ObservedPod::awaitsNode).isPresent();
+    return isUnscheduled && isScaleUpStuck(observed)
+        ? of(observed).flatMap(RoomAdvice::insteadOfNeededScaleUp)
+        : Optional.empty();
+  }
+
+  private Optional<Advice> insteadOfNeededScaleUp() {
+    Set<String> names = measured.loads().keySet();
+    ClusterCapacity cluster = expected(names);
+    int size = observed.spec().size();
+    Layout running = cluster.layout().withSize(Math.max(1, size - room.missingNodes(size)));
+    return new Headroom(cluster.with(running), names).isEnough()
+        ? Optional.empty()
+        : Optional.of(insteadOfScaleUp(cluster, names));
   }
 
   /** More room does not end an eviction that no threshold of the servers explains. */
@@ -152,6 +192,9 @@ final class RoomAdvice {
     Set<String> names =
         lacking.stream().map(Problem::subject).collect(Collectors.toCollection(TreeSet::new));
     ClusterCapacity cluster = expected(names);
+    if (isScaleUpStuck(observed)) {
+      return Optional.of(insteadOfScaleUp(cluster, names).or(problem.advice().lastResorts()));
+    }
     if (new Headroom(cluster, Set.of(problem.subject())).isEnough()
         && (!settled || endsByItself(problem))) {
       return Optional.of(
@@ -170,7 +213,7 @@ final class RoomAdvice {
             && lacking.stream().anyMatch(one -> one.reason() == Reason.SET_QUOTA);
     Headroom headroom = new Headroom(cluster, names);
     // A quota is a limit that the user has chosen, and no reason to add machines.
-    Optional<Advice> edit = onlyQuotas ? headroom.settings().map(Advice::of) : edits(headroom);
+    Optional<Advice> edit = onlyQuotas ? withoutMorePods(headroom) : edits(headroom);
     return edit.map(advice -> advice.or(problem.advice().lastResorts()));
   }
 
@@ -211,37 +254,164 @@ final class RoomAdvice {
   }
 
   private Optional<Advice> edits(Headroom headroom) {
-    return headroom
-        .size()
-        .map(size -> addPods(size, headroom))
-        .or(() -> headroom.settings().map(Advice::of));
+    return headroom.size().map(size -> bestOf(size, headroom)).or(() -> withoutMorePods(headroom));
+  }
+
+  /** Advises larger sizes if more pods are no way out. An edit that would wait gets no command. */
+  private Optional<Advice> withoutMorePods(Headroom headroom) {
+    return possibleSizes(headroom, measured)
+        .map(sizes -> enlarge(sizes, headroom, observed.spec().size()))
+        .or(() -> headroom.settings().map(sizes -> Advice.of(sizes.text())));
+  }
+
+  /** Chooses between a cluster of this size and larger sizes for the present pods. */
+  private Advice bestOf(int size, Headroom headroom) {
+    if (!room.isKnown()) {
+      return offerBoth(size, headroom);
+    }
+    if (room.missingNodes(size) == 0) {
+      return addPods(size);
+    }
+    String noPods =
+        "the Kubernetes nodes have no room for the %d pods that the records need, so "
+            .formatted(size);
+    return possibleSizes(headroom, measured)
+        .map(sizes -> enlarge(sizes, headroom, observed.spec().size()).after(noPods))
+        .orElseGet(() -> addPods(size));
+  }
+
+  private Advice addPods(int size) {
+    return Advice.of(
+        SchedulingRoom.afterProviding(room.missingNodes(size), raiseSize(size)), resize(size));
+  }
+
+  private static String raiseSize(int size) {
+    return "raise spec.size to %d, which restarts no pod".formatted(size);
+  }
+
+  private String resize(int size) {
+    return SpecPatch.resize(observed.resource().key(), size);
+  }
+
+  /** Returns whether the spec adds pods that find no Kubernetes node. */
+  private static boolean isScaleUpStuck(ObservedCluster observed) {
+    int size = observed.spec().size();
+    return size <= ClusterSpec.MAX_SIZE
+        && observed
+            .resource()
+            .appliedSpec()
+            .filter(applied -> observed.schedulingRoom().missingNodes(applied.size(), size) > 0)
+            .isPresent();
+  }
+
+  /** Advises going back to the pods that can run, or else the Kubernetes nodes for all pods. */
+  private Advice insteadOfScaleUp(ClusterCapacity cluster, Set<String> namespaces) {
+    int size = observed.spec().size();
+    int missing = room.missingNodes(size);
+    return goBack(cluster, namespaces)
+        .orElseGet(() -> Advice.of(SchedulingRoom.provide(missing)))
+        .after(
+            "the scale-up cannot finish, because the Kubernetes nodes have room for only %d of the %d pods; "
+                .formatted(size - missing, size));
   }
 
   /**
-   * Advises more pods, and larger settings as the alternative. If the pods cannot share a
-   * Kubernetes node, the advice starts with the nodes that it needs. Only the user knows whether
-   * such nodes can be had, for example from an autoscaler.
+   * Returns the edit that gives up the Pending pods. There is none if the smaller size would also
+   * remove a pod that has a Kubernetes node, because the others have no room for its records.
    */
-  private Advice addPods(int size, Headroom headroom) {
-    ClusterKey key = observed.resource().key();
-    String edit = "raise spec.size to %d, which restarts no pod".formatted(size);
-    String command =
-        "kubectl patch asc %s -n %s --type=merge -p '{\"spec\":{\"size\":%d}}'"
-            .formatted(key.name(), key.namespace(), size);
-    boolean restarts = headroom.needsRestart();
+  private Optional<Advice> goBack(ClusterCapacity cluster, Set<String> namespaces) {
+    int size = room.largestSizeUpTo(observed.spec().size());
+    boolean removesOnlyPendingPods =
+        size + room.missingNodes(observed.spec().size()) == observed.spec().size();
+    if (!removesOnlyPendingPods || size == 0) {
+      return Optional.empty();
+    }
+
+    Headroom headroom = new Headroom(cluster.with(cluster.layout().withSize(size)), namespaces);
+    if (headroom.isEnough()) {
+      return Optional.of(Advice.of(lowerSize(size) + ", which is enough", resize(size)));
+    }
+    return possibleSizes(headroom, measured.with(measured.layout().withSize(size)))
+        .map(sizes -> enlarge(sizes, headroom, size));
+  }
+
+  private static String lowerSize(int size) {
+    return "lower spec.size to " + size;
+  }
+
+  /** Returns the larger sizes that make room, if they can be rolled out in the running cluster. */
+  private Optional<LargerSizes> possibleSizes(Headroom headroom, ClusterCapacity running) {
+    if (!headroom.needsRestart()) {
+      return headroom.settings();
+    }
     boolean mayRestart =
-        measured.allowsRestart()
+        running.allowsRestart()
+            && room.missingNodes(headroom.cluster().layout().nodes().size()) == 0
+            && !needsConsentToRestart(running.layout())
             && headroom.namespaces().stream().noneMatch(this::losesWritesInRestart);
-    Optional<String> settings = headroom.settings().filter(_ -> !restarts || mayRestart);
-    boolean returnsRecords =
-        restarts
-            && headroom.namespaces().stream()
-                .anyMatch(name -> ReturnedRecords.in(observed, name).isPresent());
+    return headroom
+        .settings()
+        .filter(_ -> mayRestart)
+        .filter(
+            sizes ->
+                SizesPatch.addedMemoryRequest(observed.spec(), sizes) <= room.spareMemoryBytes());
+  }
+
+  /** Returns whether a restart waits for consent, because a namespace has only one copy. */
+  private boolean needsConsentToRestart(Layout layout) {
+    ClusterSpec spec = observed.spec();
+    Stream<String> atRisk =
+        layout.nodes().size() == 1
+            ? NonPersistentNamespaces.namespaces(spec, observed.names()).stream()
+            : layout.replicas().entrySet().stream()
+                .filter(factor -> factor.getValue() == 1)
+                .map(Map.Entry::getKey);
+    return atRisk.anyMatch(name -> !spec.lifecycle().cacheNamespaces().contains(name));
+  }
+
+  /** Advises the larger sizes for this many pods, with a command if one can set them all. */
+  private Advice enlarge(LargerSizes sizes, Headroom headroom, int size) {
+    SpecPatch patch = new SpecPatch(observed.resource());
+    String start = "";
+    if (size < observed.spec().size()) {
+      start = lowerSize(size) + " and ";
+      patch.set(patch.spec(), "size", JsonValue.of(size));
+    }
+    Optional<String> patched = SizesPatch.addTo(patch, observed, sizes);
+    if (returnsRecords(headroom) && canTurnOnRefill()) {
+
+      JsonValue refill = JsonValue.of("Refill");
+      patch
+          .spec()
+          .at("lifecycle")
+          .ifPresentOrElse(
+              section -> patch.set(section, "onPlannedRestart", refill),
+              () ->
+                  patch.set(patch.spec(), "lifecycle", JsonObject.of("onPlannedRestart", refill)));
+    }
+
+    String end = returnsRecords(headroom) ? againstReturningRecords() : "";
+    if (patched.isEmpty()) {
+      return Advice.of(start + sizes.text() + end);
+    }
+    String restart = headroom.needsRestart() ? ", which restarts the pods" : "";
+    return Advice.of(start + patched.get() + restart + end, patch.command());
+  }
+
+  /**
+   * Advises more pods, and larger sizes as the alternative, because the operator cannot see the
+   * Kubernetes nodes. If the pods cannot share a node, the advice starts with the nodes it needs.
+   */
+  private Advice offerBoth(int size, Headroom headroom) {
+    String edit = raiseSize(size);
+    Optional<String> settings = possibleSizes(headroom, measured).map(LargerSizes::text);
+    boolean returnsRecords = returnsRecords(headroom);
     if (podsCanShareNodes()) {
       return Advice.of(
           settings.filter(_ -> !returnsRecords).map(other -> other + ", or ").orElse("") + edit,
-          command);
+          resize(size));
     }
+
     String sideEffect = returnsRecords ? againstReturningRecords() : "";
     String action =
         settings
@@ -252,7 +422,18 @@ final class RoomAdvice {
             .orElse(
                 "provide %d Kubernetes nodes that can each run one of these pods, and %s"
                     .formatted(size, edit));
-    return Advice.of(action + "; to add the pods", command);
+    return Advice.of(action + "; to add the pods", resize(size));
+  }
+
+  private boolean returnsRecords(Headroom headroom) {
+    return headroom.needsRestart()
+        && headroom.namespaces().stream()
+            .anyMatch(name -> ReturnedRecords.in(observed, name).isPresent());
+  }
+
+  private boolean canTurnOnRefill() {
+    return !observed.spec().lifecycle().refillsOnRestart()
+        && measured.layout().holdsAllReplicasWithout(1);
   }
 
   /**
@@ -263,7 +444,7 @@ final class RoomAdvice {
     if (observed.spec().lifecycle().refillsOnRestart()) {
       return "";
     }
-    return measured.layout().holdsAllReplicasWithout(1)
+    return canTurnOnRefill()
         ? ", and in the same edit set spec.lifecycle.onPlannedRestart to Refill, so that the restarts bring no more deleted records back"
         : ", although its restarts bring more deleted records back";
   }

@@ -39,14 +39,13 @@ final class ServiceProblems {
   private static final String END_PAUSE =
       "set the values that you changed by hand back with asinfo -v set-config; keep migrate-threads 0 out of the spec, because it stops all migrations";
 
-  private final ObservedCluster observed;
   private final List<Problem> all;
 
   /** Whether the problems that lack room come from the status, and so have their advice already. */
   private final boolean reusesWarnings;
 
-  private ServiceProblems(ObservedCluster observed, List<Problem> all, boolean reusesWarnings) {
-    this.observed = observed;
+  private ServiceProblems(List<Problem> all, boolean reusesWarnings) {
+
     this.all = all.stream().sorted(Problem.BY_URGENCY).toList();
     this.reusesWarnings = reusesWarnings;
   }
@@ -56,8 +55,13 @@ final class ServiceProblems {
     return all;
   }
 
-  /** Returns the edit that ends a lack of room; empty for other problems, or if none is found. */
-  Optional<Advice> room(Problem problem) {
+  /**
+   * Returns the edit that ends a lack of room; empty for other problems, or if none is found.
+   *
+   * @param observed has the user's latest spec, even if that is not in effect, because the user
+   *     will edit that spec
+   */
+  Optional<Advice> room(Problem problem, ObservedCluster observed) {
     return reusesWarnings || !problem.lacksRoom()
         ? Optional.empty()
         : RoomAdvice.of(problem, all, observed);
@@ -101,15 +105,19 @@ final class ServiceProblems {
     if (isUnchanged(observed, namespaces) && areSameWarnings(stored, current)) {
       problems.removeAll(current);
       problems.addAll(stored);
-      return new ServiceProblems(observed, problems, /* reusesWarnings= */ true);
+      return new ServiceProblems(problems, /* reusesWarnings= */ true);
     }
-    return new ServiceProblems(observed, problems, /* reusesWarnings= */ false);
+    return new ServiceProblems(problems, /* reusesWarnings= */ false);
   }
 
   private static boolean isUnchanged(
       ObservedCluster observed, SortedMap<String, NamespaceStatus> namespaces) {
     ClusterStatus before = observed.status();
-    return namespaces.equals(before.namespaces())
+    boolean knewSchedulingRoom =
+        observed.schedulingRoom().since().stream()
+            .allMatch(since -> before.lastReconcileTime().filter(since::isBefore).isPresent());
+    return knewSchedulingRoom
+        && namespaces.equals(before.namespaces())
         && before.observedGeneration() == observed.resource().generation()
         && before.trueCondition(ConditionType.RECONCILING).isEmpty();
   }

@@ -240,7 +240,10 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
           IoRequest.RecordEvent _ ->
           true;
       case IoRequest.Observe _, IoRequest.ReadNodes _, IoRequest.ReadConfig _ -> false;
-      case IoRequest.DryRunApply _, IoRequest.CheckSuccessors _, IoRequest.VerifyVersions _ ->
+      case IoRequest.DryRunApply _,
+          IoRequest.CheckSuccessors _,
+          IoRequest.ReadSchedulingRoom _,
+          IoRequest.VerifyVersions _ ->
           false;
     };
   }
@@ -260,7 +263,7 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
       case IoRequest.CheckSuccessors(var query) -> query.successors().keySet().toString();
       case IoRequest.DryRunApply(var _, var steps) -> steps.size() + " objects";
       case IoRequest.Observe _, IoRequest.ReadNodes _, IoRequest.ReadConfig _ -> key.toString();
-      case IoRequest.VerifyVersions _ -> key.toString();
+      case IoRequest.VerifyVersions _, IoRequest.ReadSchedulingRoom _ -> key.toString();
     };
   }
 }

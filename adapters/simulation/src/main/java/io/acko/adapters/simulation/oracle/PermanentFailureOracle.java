@@ -249,6 +249,7 @@ public final class PermanentFailureOracle implements Oracle {
       case IoRequest.CheckSuccessors _ -> true;
       case IoRequest.ReadNodes _,
           IoRequest.ReadConfig _,
+          IoRequest.ReadSchedulingRoom _,
           IoRequest.VerifyVersions _,
           IoRequest.Observe _,
           IoRequest.RecordEvent _,

@@ -2,11 +2,12 @@ package io.acko.adapters.simulation.oracle;
 
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.domain.aerospike.parameter.ConfNumberParser;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Problem;
+import java.math.BigInteger;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -79,9 +80,8 @@ public final class RepeatedAdviceOracle implements Oracle {
             spec.objects("aerospikeConfig", "namespaces")
                 .flatMap(namespace -> Stream.of(namespace, namespace.map("storage-engine"))))
         .flatMap(section -> section.get(setting.replace("spec.", "")).stream())
-        .map(JsonPrinter::print)
-        .filter(text -> text.matches("\\d{1,18}"))
-        .map(Long::parseLong)
+        .flatMap(value -> value.asText().flatMap(ConfNumberParser::size).stream())
+        .map(BigInteger::longValue)
         .min(Long::compare);
   }
 }

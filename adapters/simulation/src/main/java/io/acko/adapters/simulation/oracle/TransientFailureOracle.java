@@ -142,6 +142,7 @@ public final class TransientFailureOracle implements Oracle {
       case IoRequest.ReadConfig _,
           IoRequest.DryRunApply _,
           IoRequest.CheckSuccessors _,
+          IoRequest.ReadSchedulingRoom _,
           IoRequest.VerifyVersions _ ->
           false;
     };

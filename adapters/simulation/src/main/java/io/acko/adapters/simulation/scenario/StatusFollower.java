@@ -36,6 +36,7 @@ final class StatusFollower {
       Pattern.compile("(?:raising|loss with) (spec\\.rackConfig\\.maxIgnorablePods)");
   private static final Pattern NODE =
       Pattern.compile("provide a Kubernetes node and volumes for ([\\w-]+)");
+  private static final String LACKS_NODES = "the scale-up cannot finish";
   private static final Pattern INFO_COMMAND = Pattern.compile("asinfo -v '([^']+)'");
 
   private static final Pattern THRESHOLD =
@@ -220,7 +221,8 @@ final class StatusFollower {
     } else if (find(IGNORABLE, text).isPresent()) {
       env.user().spec().maxIgnorablePods(++ignorablePods);
       env.user().applySpec();
-    } else if (NODE.matcher(text).results().anyMatch(match -> isDesired(match.group(1)))) {
+    } else if (NODE.matcher(text).results().anyMatch(match -> isDesired(match.group(1)))
+        || text.contains(LACKS_NODES)) {
       addNode();
     }
   }

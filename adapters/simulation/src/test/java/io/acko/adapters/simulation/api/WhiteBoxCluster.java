@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.api;
 
+import io.acko.adapters.crd.mapping.JsonPatches;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.adapters.simulation.scenario.ClientLoad;
@@ -7,6 +8,9 @@ import io.acko.adapters.simulation.scenario.OracleSet;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.adapters.simulation.scenario.SpecBuilder;
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
+import io.acko.domain.Doc;
+import io.acko.domain.failure.Advice;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
@@ -14,12 +18,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A {@link SimulatedCluster} with access to the simulator's internals, for this project's tests
  * only. Its spec comes from a {@link SpecBuilder}, and is stored without validation or defaults.
  */
 public final class WhiteBoxCluster extends SimulatedCluster {
+  private static final Pattern PATCH =
+      Pattern.compile("kubectl patch asc demo -n \\S+ --type=(json|merge) -p '([^']+)'");
+
   private static final ClusterManifest NAME_ONLY =
       ClusterManifest.parse(
           "demo", "{apiVersion: acko.io/v1alpha1, kind: AerospikeCluster, metadata: {name: demo}}");
@@ -76,6 +85,23 @@ public final class WhiteBoxCluster extends SimulatedCluster {
     simulation().addClients(spec().build());
     env().user().applySpec();
     simulation().log.add(EventLog.Actor.USER, "applies the spec");
+    return this;
+  }
+
+  /** Runs the {@code kubectl patch} command of the advice as it is printed. */
+  public WhiteBoxCluster follow(Advice advice) {
+    Matcher command = PATCH.matcher(advice.command().orElse(""));
+    if (!command.matches()) {
+      throw new AssertionError("the advice has no patch command: " + advice.text());
+    }
+    JsonObject patch = Doc.of("{\"patch\":" + command.group(2) + "}");
+    env()
+        .user()
+        .edit(
+            whole ->
+                command.group(1).equals("json")
+                    ? JsonPatches.apply(whole, patch.list("patch"))
+                    : JsonPatches.merge(whole, patch.map("patch")));
     return this;
   }
 

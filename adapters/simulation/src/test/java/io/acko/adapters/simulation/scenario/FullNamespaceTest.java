@@ -7,19 +7,23 @@ import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.domain.failure.Advice;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Headline;
 import io.acko.domain.status.Problem;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fills a namespace on simulated servers, and then adds room. */
 @SimulationTest
@@ -85,49 +89,107 @@ class FullNamespaceTest {
   @ParameterizedTest
   @Tag("full")
   @CsvSource({
-    "true, 72, spec.size",
-    "true, 72, filesize",
-    "false, 72, spec.size",
-    "false, 60, data-size"
+    "true, 72, 8, raise spec.size to",
+    "true, 72, 3, set filesize to",
+    "false, 72, 8, raise spec.size to",
+    "false, 60, 3, data-size to"
   })
-  void oneAdvisedEditEndsAllProblems(boolean pvcs, int percentFull, String setting) {
+  void printedCommandEndsAllProblems(boolean pvcs, int percentFull, int machines, String action) {
+    startOn(machines, pvcs);
+    List<Advice> shown = fillTo(percentFull);
+
+    assertThat(shown).extracting(Advice::action).last().asString().contains(action);
+    assertThat(shown).allMatch(advice -> advice.action().contains(action));
+    requireIdle();
+    cluster.follow(firstAdvice());
+    cluster.await(() -> roomAdvice().contains(Advice.AWAIT_CHANGE));
+    assertThat(adviceUntil(this::isHealthy)).allMatch(advice -> advice.action().startsWith("wait"));
+  }
+
+  @ParameterizedTest
+  @Tag("full")
+  @ValueSource(ints = {3, 4})
+  void scaleUpWithoutMachinesIsGivenUpWithThePrintedCommand(int machines) {
+    startOn(machines, /* pvcs= */ true);
+    fillTo(72);
+
+    // The spare machine, if there is one, goes to the first new pod.
+    List<String> later = List.of("demo-0-4", "demo-0-5", "demo-0-6");
+    later.forEach(pod -> env.kubernetes().setSchedulable(pod, false));
+    cluster.edit(spec -> spec.override(spec.build().with("size", JsonValue.of(7))));
+    cluster.await(() -> env.user().pods().size() == 7);
+    assertThat(adviceFor(Duration.ofMinutes(5))).noneMatch(Advice::awaitsChange);
+    assertThat(firstAdvice().action()).contains("cannot finish", "lower spec.size to " + machines);
+
+    cluster.follow(firstAdvice());
+    cluster.await(() -> cluster.pods().size() == machines && isHealthy());
+  }
+
+  @Test
+  @Tag("full")
+  void warningAdvisesMorePodsOnceThereAreMachines() {
+    startOn(3, /* pvcs= */ true);
+    fillTo(60);
+    assertThat(firstAdvice().action()).contains("set filesize");
+
+    provide(8);
+    cluster.advance(Duration.ofMinutes(4));
+
+    assertThat(firstAdvice().action()).startsWith("raise spec.size");
+  }
+
+  /** Starts three pods, each on its own machine. The volume has little room for a larger file. */
+  private void startOn(int machines, boolean pvcs) {
+    provide(machines);
     cluster.withTimeout(TIMEOUT);
     cluster
         .spec()
         .size(3)
         .pvcs(pvcs)
-        .storageFactor(25)
         .storageEngine(JsonObject.build().put(pvcs ? "filesize" : "data-size", 4096 * MIB).build());
+    JsonObject spec = cluster.spec().build();
+    JsonObject spread = spec.map("podSpec").with("multiPodPerHost", JsonValue.of(false));
+    cluster.spec().override(spec.with("podSpec", spread));
     cluster.create().awaitReady();
-    BulkFill.to(env, percentFull);
-    cluster.advance(Duration.ofMinutes(4));
-    assertThat(roomAdvice()).singleElement().asString().contains(setting + " to ");
-    int value =
-        Integer.parseInt(roomAdvice().getFirst().replaceAll(".*" + setting + " to (\\d+).*", "$1"));
+  }
 
-    cluster.edit(
-        spec -> {
-          if (setting.equals("spec.size")) {
-            spec.size(value);
-          } else {
-            spec.storageEngine(JsonObject.build().put(setting, value * MIB).build());
-          }
-        });
-    cluster.await(() -> roomAdvice().contains(Advice.AWAIT_CHANGE.text()));
-    Set<String> shown = new TreeSet<>();
+  private void provide(int machines) {
+    env.kubernetes().setNodes(IntStream.range(0, machines).mapToObj(i -> "host-" + i).toList());
+  }
+
+  /** Returns all advice that the status shows meanwhile. */
+  private List<Advice> fillTo(int percent) {
+    BulkFill.to(env, percent);
+    return adviceFor(Duration.ofMinutes(4));
+  }
+
+  private List<Advice> adviceFor(Duration time) {
+    Duration end = cluster.elapsed().plus(time);
+    return adviceUntil(() -> cluster.elapsed().compareTo(end) >= 0);
+  }
+
+  private List<Advice> adviceUntil(BooleanSupplier end) {
+    Set<Advice> shown = new LinkedHashSet<>();
     cluster.await(
         () -> {
           shown.addAll(roomAdvice());
-          return Headline.of(cluster.status()).state() == Headline.State.HEALTHY;
+          return end.getAsBoolean();
         });
-
-    assertThat(shown).allMatch(action -> action.startsWith("wait"));
+    return List.copyOf(shown);
   }
 
-  private List<String> roomAdvice() {
+  private Advice firstAdvice() {
+    return Headline.of(cluster.status()).advice().orElseThrow();
+  }
+
+  private boolean isHealthy() {
+    return Headline.of(cluster.status()).state() == Headline.State.HEALTHY;
+  }
+
+  private List<Advice> roomAdvice() {
     return cluster.status().problems().stream()
         .filter(Problem::lacksRoom)
-        .map(problem -> problem.advice().text())
+        .map(Problem::advice)
         .distinct()
         .toList();
   }

@@ -7,6 +7,7 @@ import io.acko.adapters.simulation.aerospike.data.MigrationRate;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Problem;
@@ -83,19 +84,17 @@ class ReturningRecordsTest {
   @Test
   void oneEditOfTheSettingsIsEnoughIfNoPodCanBeAdded() {
     String onePodPerNode = "{\"spec\":{\"podSpec\":{\"multiPodPerHost\":false}}}";
+    cluster.env().kubernetes().setNodes(List.of("host-a", "host-b", "host-c"));
     start();
     write("kept", 33);
     write("old", 22);
     truncate("old");
     write("new", 22);
     cluster.patch(onePodPerNode).advance(SETTLING);
-    String action = problem(Reason.DATA_USED_PCT).advice().text();
-    assertThat(action).startsWith("if ").contains("onPlannedRestart to Refill");
-    long bytes = Long.parseLong(action.replaceAll(".* filesize to (\\d+)M .*", "$1")) << 20;
+    Advice advice = problem(Reason.DATA_USED_PCT).advice();
+    assertThat(advice.action()).contains("set filesize", "onPlannedRestart to Refill");
 
-    cluster.edit(
-        spec -> spec.refill(true).storageEngine(JsonObject.build().put("filesize", bytes).build()));
-    cluster.awaitReady();
+    cluster.follow(advice).awaitReady();
 
     assertThat(cluster.status().problems()).noneMatch(Problem::lacksRoom);
     assertThat(cluster.client().missing()).isZero();

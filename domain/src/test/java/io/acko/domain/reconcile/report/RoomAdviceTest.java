@@ -1,0 +1,142 @@
+package io.acko.domain.reconcile.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Doc;
+import io.acko.domain.TestCluster;
+import io.acko.domain.failure.Advice;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.UnwatchedResources;
+import io.acko.domain.policy.preflight.SchedulingRoomSurvey;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.Reason;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the advice for a full namespace if the operator can see the Kubernetes nodes. */
+class RoomAdviceTest {
+  private static final double PLENTY = 1e12;
+  private static final String FULL = "stop_writes=true data_used_pct=72";
+  private static final String FULL_FILE =
+      FULL + " storage-engine.file[0]=/data/a storage-engine.file[0].free_wblocks=30";
+  private static final String CONFIG =
+      "aerospikeConfig: {namespaces: [{name: test, replication-factor: 2, storage-engine: {type: device, file: /data/a, filesize: 1G}}]}";
+  private static final String STORAGE =
+      "storage: {volumes: [{name: data, aerospike: {path: /data}, source: {persistentVolume: {size: 1Gi}}}]}";
+  private static final String ON_PVC = CONFIG + ", " + STORAGE;
+  private static final String MEMORY =
+      "podSpec: {aerospikeContainer: {resources: {requests: {memory: 2Gi}, limits: {memory: 2Gi}}}}";
+
+  private TestCluster cluster;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "8|true|raise spec.size to \\d, which restarts no pod: kubectl patch .*",
+        "4|true|.* no room for .*, so set filesize to \\d+M and the size of volume data to \\dGi, .*--type=json .*",
+        "4|false|provide \\d more Kubernetes nodes .*, and raise spec.size to .*"
+      })
+  void advisesTheOneEditThatIsPossible(int machines, boolean canRestart, String advice) {
+    start(ON_PVC).withRoomFor(machines, PLENTY);
+    if (canRestart) {
+      cluster.withAgents();
+    }
+
+    assertThat(report(FULL_FILE).text()).matches(advice);
+  }
+
+  @Test
+  void patchesTheOverridesOfARackAndTheSpecOfTheOthers() {
+    start(ON_PVC + ", rackConfig: {racks: [{id: 1}, {id: 2, " + ON_PVC + "}]}")
+        .withAgents()
+        .withRoomFor(3, PLENTY);
+
+    assertThat(report(FULL_FILE).command().orElseThrow())
+        .contains(
+            "{\"op\":\"test\",\"path\":\"/spec/aerospikeConfig/namespaces/0/name\",\"value\":\"test\"}",
+            "{\"op\":\"test\",\"path\":\"/spec/rackConfig/racks/1/id\",\"value\":2}",
+            "\"/spec/aerospikeConfig/namespaces/0/storage-engine/filesize\"",
+            "\"/spec/storage/volumes/0/source/persistentVolume/size\"",
+            "\"/spec/rackConfig/racks/1/aerospikeConfig/namespaces/0/storage-engine/filesize\"",
+            "\"/spec/rackConfig/racks/1/storage/volumes/0/source/persistentVolume/size\"")
+        .doesNotContain("racks/0");
+  }
+
+  @Test
+  void raisesTheMemoryRequestOnlyIfTheNodesHaveThatMemory() {
+    start(MEMORY).withAgents().withRoomFor(3, PLENTY);
+    assertThat(report(FULL).command().orElseThrow())
+        .contains("storage-engine/data-size", "limits/memory", "requests/memory");
+
+    cluster.withRoomFor(3, /* spareMemoryBytes= */ 0);
+    assertThat(report(FULL).action()).startsWith("provide");
+  }
+
+  @Test
+  void scaleUpWithoutMachinesIsNotAwaited() {
+    start("").withAgents().withRoomFor(3, PLENTY);
+    report(FULL);
+
+    cluster.withUnappliedSpec(with(cluster.spec(), "size: 7"));
+
+    assertThat(report(FULL).text())
+        .contains("cannot finish", "3 of the 7 pods", "lower spec.size to 3 and set data-size")
+        .contains("\"/spec/size\",\"value\":3");
+  }
+
+  @Test
+  void nodesAreReadOnlyForALackOfRoomAndAFailedReadKeepsTheAnswer() {
+    ClusterResource resource = start("").withRoomFor(3, PLENTY).observed().resource();
+    assertThat(SchedulingRoomSurvey.isNeededFor(cluster.status(), resource)).isFalse();
+    report(FULL);
+    assertThat(SchedulingRoomSurvey.isNeededFor(cluster.status(), resource)).isTrue();
+
+    ObservedCluster observed = cluster.observed();
+    SchedulingRoomSurvey survey =
+        new SchedulingRoomSurvey(observed.schedulingRoom(), Instant.EPOCH, resource.generation())
+            .after(observed, UnwatchedResources.NOT_QUERIED, cluster.now());
+
+    assertThat(survey.room()).isEqualTo(observed.schedulingRoom());
+    assertThat(survey.isOutdated(observed, cluster.now().plusSeconds(60))).isFalse();
+    assertThat(survey.isOutdated(observed, cluster.now().plusSeconds(120))).isTrue();
+  }
+
+  @Test
+  void refusalOfDrainsRecordsWhichNamespaceLacksRoom() {
+    start("");
+    cluster
+        .podNames()
+        .forEach(pod -> cluster.pod(pod).responses().set("namespace/test/data_used_pct", "60"));
+    cluster.later(Duration.ofMinutes(20)).reconcile();
+    cluster.later(Duration.ofMinutes(20)).reconcile();
+
+    assertThat(cluster.status().problem(Reason.EVICTION_WOULD_LOSE_DATA).orElseThrow().subject())
+        .isEqualTo("test");
+  }
+
+  private TestCluster start(String fields) {
+    cluster = TestCluster.stable(with(TestCluster.spec(3), fields));
+    cluster.reconcile();
+    return cluster;
+  }
+
+  private static ClusterSpec with(ClusterSpec spec, String fields) {
+    return ClusterSpec.read(spec.document().overlaidBy(Doc.of("{" + fields + "}")));
+  }
+
+  private Advice report(String values) {
+    for (String value : values.split(" ", -1)) {
+      String[] pair = value.split("=", 2);
+      cluster
+          .podNames()
+          .forEach(pod -> cluster.pod(pod).responses().set("namespace/test/" + pair[0], pair[1]));
+    }
+    cluster.later(Duration.ofMinutes(1)).reconcile();
+    return cluster.status().problem(Reason.DATA_USED_PCT).orElseThrow().advice();
+  }
+}
