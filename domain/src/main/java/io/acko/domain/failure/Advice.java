@@ -48,9 +48,10 @@ public record Advice(
 
   /** Returns this advice with further last resorts, which follow the present ones. */
   public Advice or(List<LastResort> more) {
-    return new Advice(
-        action, command, Stream.concat(lastResorts.stream(), more.stream()).toList(), awaitsChange);
-  }
+    return withLastResorts(Stream.concat(lastResorts.stream(), more.stream()).toList()); }
+
+/** Returns the same action with other last resorts. */
+public Advice withLastResorts(List<LastResort> others) { return new Advice(action, command, others, awaitsChange); }
 
   /** Returns the same advice, introduced by a text that says why it applies to another problem. */
   public Advice after(String introduction) {

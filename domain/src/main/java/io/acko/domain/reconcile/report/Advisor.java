@@ -210,9 +210,7 @@ final class Advisor {
    * are not copied, because next to another message they could seem to concern another pod.
    */
   private Advice actionOf(Problem obstacle, Problem problem) {
-    Advice cure = advice(obstacle);
-    return new Advice(
-        cure.action(), cure.command(), problem.advice().lastResorts(), cure.awaitsChange());
+    return advice(obstacle).withLastResorts(problem.advice().lastResorts());
   }
 
   private static Problem with(Problem problem, Advice advice) {

@@ -107,8 +107,8 @@ final class PendingCures {
         .map(obstacle -> heldUpBy(obstacle).after(introduction));
   }
 
-  private static Advice heldUpBy(Problem obstacle) {
-    return obstacle.advice().after(obstacle.reason().text() + " holds it up; for that problem, ");
+  /** The last resorts stay with the obstacle, because only its message names what they lose. */
+private static Advice heldUpBy(Problem obstacle) { return obstacle.advice().withLastResorts(List.of()).after(obstacle.reason().text() + " holds it up; for that problem, ");
   }
 
   private static boolean isEdited(

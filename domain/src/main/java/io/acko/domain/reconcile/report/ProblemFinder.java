@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import io.acko.domain.failure.Advice;
 
 /**
  * Collects all problems of a cluster in one list. Conditions, events and alerts about problems are
@@ -28,6 +29,7 @@ final class ProblemFinder {
   private static final int MAX_WARNINGS = 10;
 
   private static final int MESSAGE_BYTES = 8192;
+private static final int ACTION_BYTES = 2048;
 
   private ProblemFinder() {}
 
@@ -195,7 +197,9 @@ final class ProblemFinder {
         .toList();
   }
 
-  private static Problem shortened(Problem problem) {
-    return problem.withMessage(TextTruncation.truncate(problem.message(), MESSAGE_BYTES));
-  }
+  /** Limits the texts that can quote the spec. A command is never cut, because it would then be wrong. */
+private static Problem shortened(Problem problem) {
+Advice advice = problem.advice();
+String action = TextTruncation.truncate(advice.action(), ACTION_BYTES);
+return new Problem(problem.reason(), problem.severity(), problem.subject(), TextTruncation.truncate(problem.message(), MESSAGE_BYTES), new Advice(action, advice.command(), advice.lastResorts(), advice.awaitsChange())); }
 }

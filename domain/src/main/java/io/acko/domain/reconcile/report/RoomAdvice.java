@@ -105,7 +105,8 @@ final class RoomAdvice {
     boolean isUnscheduled =
         problem.reason() == Reason.POD_PENDING
             && observed.pod(problem.subject()).filter(ObservedPod::awaitsNode).isPresent();
-    return isUnscheduled && isScaleUpStuck(observed)
+    boolean wasMember = observed.storedState().disruption().lastStable().filter(stable -> stable.pods().containsKey(problem.subject())).isPresent();
+return isUnscheduled && !wasMember && isScaleUpStuck(observed)
         ? of(observed).flatMap(RoomAdvice::insteadOfNeededScaleUp)
         : Optional.empty();
   }
@@ -323,7 +324,9 @@ final class RoomAdvice {
     int size = room.largestSizeUpTo(observed.spec().size());
     boolean removesOnlyPendingPods =
         size + room.missingNodes(observed.spec().size()) == observed.spec().size();
-    if (!removesOnlyPendingPods || size == 0) {
+    // A pod of the applied spec may be Pending too, but it has records.
+int applied = observed.resource().appliedSpec().map(ClusterSpec::size).orElse(1);
+if (!removesOnlyPendingPods || size < applied) {
       return Optional.empty();
     }
 

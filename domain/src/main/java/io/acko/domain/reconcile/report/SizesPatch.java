@@ -245,7 +245,9 @@ final class SizesPatch {
             .flatMap(item -> item.at("source", isPvc ? "persistentVolume" : "emptyDir"));
     String size = (long) Math.ceil((double) fileBytes * VOLUME_FACTOR / GIBIBYTE) + "Gi";
     source.ifPresent(one -> patch.set(one, isPvc ? "size" : "sizeLimit", JsonValue.of(size)));
-    texts.add("the size of volume %s to %s".formatted(volume.name(), size));
+    // The operator does not read StorageClasses.
+String condition = isPvc ? " (if its StorageClass cannot expand volumes, add Kubernetes nodes and pods instead)" : "";
+texts.add("the size of volume %s to %s%s".formatted(volume.name(), size, condition));
     return source.isPresent();
   }
 }

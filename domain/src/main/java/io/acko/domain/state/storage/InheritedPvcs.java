@@ -107,18 +107,17 @@ public final class InheritedPvcs {
   }
 
   /**
-   * Returns the PVCs of the former pods that would not start on any of their PVCs, because the spec
-   * lacks their rack or their volumes. The result is empty if the spec stores no records on PVCs.
+   * Returns the PVCs that no pod would use, because the spec lacks their rack or their volume. Nothing shows which of a pod's volumes has the records, so each of them counts. The result is empty if the spec stores no records on PVCs.
    */
   public List<Pvc> unused() {
     if (pvcs.isEmpty() || observed.spec().racks().stream().noneMatch(this::storesRecordsOnPvcs)) {
       return List.of();
     }
-    List<String> started = pvcs.stream().filter(this::isInStartedRack).map(Pvc::pod).toList();
+    
     // Even the PVCs of the Go operator are needed if the cluster would otherwise start empty.
-    boolean startsEmpty = started.isEmpty() && RackTopology.of(observed).statefulSets().isEmpty();
+    boolean startsEmpty = pvcs.stream().noneMatch(this::isInStartedRack) && RackTopology.of(observed).statefulSets().isEmpty();
     return pvcs.stream()
-        .filter(pvc -> !started.contains(pvc.pod()) && (isTracked(pvc) || startsEmpty))
+        .filter(pvc -> !isInStartedRack(pvc) && (isTracked(pvc) || startsEmpty))
         .toList();
   }
 
