@@ -48,10 +48,13 @@ public record Advice(
 
   /** Returns this advice with further last resorts, which follow the present ones. */
   public Advice or(List<LastResort> more) {
-    return withLastResorts(Stream.concat(lastResorts.stream(), more.stream()).toList()); }
+    return withLastResorts(Stream.concat(lastResorts.stream(), more.stream()).toList());
+  }
 
-/** Returns the same action with other last resorts. */
-public Advice withLastResorts(List<LastResort> others) { return new Advice(action, command, others, awaitsChange); }
+  /** Returns the same action with other last resorts. */
+  public Advice withLastResorts(List<LastResort> others) {
+    return new Advice(action, command, others, awaitsChange);
+  }
 
   /** Returns the same advice, introduced by a text that says why it applies to another problem. */
   public Advice after(String introduction) {

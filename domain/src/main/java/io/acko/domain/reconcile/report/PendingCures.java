@@ -108,7 +108,11 @@ final class PendingCures {
   }
 
   /** The last resorts stay with the obstacle, because only its message names what they lose. */
-private static Advice heldUpBy(Problem obstacle) { return obstacle.advice().withLastResorts(List.of()).after(obstacle.reason().text() + " holds it up; for that problem, ");
+  private static Advice heldUpBy(Problem obstacle) {
+    return obstacle
+        .advice()
+        .withLastResorts(List.of())
+        .after(obstacle.reason().text() + " holds it up; for that problem, ");
   }
 
   private static boolean isEdited(

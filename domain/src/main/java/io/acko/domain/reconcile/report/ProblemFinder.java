@@ -1,6 +1,7 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.disruption.facts.ForeignNodes;
+import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.BootstrapState;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import io.acko.domain.failure.Advice;
 
 /**
  * Collects all problems of a cluster in one list. Conditions, events and alerts about problems are
@@ -29,7 +29,7 @@ final class ProblemFinder {
   private static final int MAX_WARNINGS = 10;
 
   private static final int MESSAGE_BYTES = 8192;
-private static final int ACTION_BYTES = 2048;
+  private static final int ACTION_BYTES = 2048;
 
   private ProblemFinder() {}
 
@@ -197,9 +197,18 @@ private static final int ACTION_BYTES = 2048;
         .toList();
   }
 
-  /** Limits the texts that can quote the spec. A command is never cut, because it would then be wrong. */
-private static Problem shortened(Problem problem) {
-Advice advice = problem.advice();
-String action = TextTruncation.truncate(advice.action(), ACTION_BYTES);
-return new Problem(problem.reason(), problem.severity(), problem.subject(), TextTruncation.truncate(problem.message(), MESSAGE_BYTES), new Advice(action, advice.command(), advice.lastResorts(), advice.awaitsChange())); }
+  /**
+   * Limits the texts that can quote the spec. A command is never cut, because it would then be
+   * wrong.
+   */
+  private static Problem shortened(Problem problem) {
+    Advice advice = problem.advice();
+    String action = TextTruncation.truncate(advice.action(), ACTION_BYTES);
+    return new Problem(
+        problem.reason(),
+        problem.severity(),
+        problem.subject(),
+        TextTruncation.truncate(problem.message(), MESSAGE_BYTES),
+        new Advice(action, advice.command(), advice.lastResorts(), advice.awaitsChange()));
+  }
 }

@@ -105,8 +105,14 @@ final class RoomAdvice {
     boolean isUnscheduled =
         problem.reason() == Reason.POD_PENDING
             && observed.pod(problem.subject()).filter(ObservedPod::awaitsNode).isPresent();
-    boolean wasMember = observed.storedState().disruption().lastStable().filter(stable -> stable.pods().containsKey(problem.subject())).isPresent();
-return isUnscheduled && !wasMember && isScaleUpStuck(observed)
+    boolean wasMember =
+        observed
+            .storedState()
+            .disruption()
+            .lastStable()
+            .filter(stable -> stable.pods().containsKey(problem.subject()))
+            .isPresent();
+    return isUnscheduled && !wasMember && isScaleUpStuck(observed)
         ? of(observed).flatMap(RoomAdvice::insteadOfNeededScaleUp)
         : Optional.empty();
   }
@@ -325,8 +331,8 @@ return isUnscheduled && !wasMember && isScaleUpStuck(observed)
     boolean removesOnlyPendingPods =
         size + room.missingNodes(observed.spec().size()) == observed.spec().size();
     // A pod of the applied spec may be Pending too, but it has records.
-int applied = observed.resource().appliedSpec().map(ClusterSpec::size).orElse(1);
-if (!removesOnlyPendingPods || size < applied) {
+    int applied = observed.resource().appliedSpec().map(ClusterSpec::size).orElse(1);
+    if (!removesOnlyPendingPods || size < applied) {
       return Optional.empty();
     }
 

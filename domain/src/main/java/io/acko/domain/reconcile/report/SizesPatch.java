@@ -246,8 +246,11 @@ final class SizesPatch {
     String size = (long) Math.ceil((double) fileBytes * VOLUME_FACTOR / GIBIBYTE) + "Gi";
     source.ifPresent(one -> patch.set(one, isPvc ? "size" : "sizeLimit", JsonValue.of(size)));
     // The operator does not read StorageClasses.
-String condition = isPvc ? " (if its StorageClass cannot expand volumes, add Kubernetes nodes and pods instead)" : "";
-texts.add("the size of volume %s to %s%s".formatted(volume.name(), size, condition));
+    String condition =
+        isPvc
+            ? " (if its StorageClass cannot expand volumes, add Kubernetes nodes and pods instead)"
+            : "";
+    texts.add("the size of volume %s to %s%s".formatted(volume.name(), size, condition));
     return source.isPresent();
   }
 }

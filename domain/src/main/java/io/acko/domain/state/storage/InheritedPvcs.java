@@ -107,15 +107,19 @@ public final class InheritedPvcs {
   }
 
   /**
-   * Returns the PVCs that no pod would use, because the spec lacks their rack or their volume. Nothing shows which of a pod's volumes has the records, so each of them counts. The result is empty if the spec stores no records on PVCs.
+   * Returns the PVCs that no pod would use, because the spec lacks their rack or their volume.
+   * Nothing shows which of a pod's volumes has the records, so each of them counts. The result is
+   * empty if the spec stores no records on PVCs.
    */
   public List<Pvc> unused() {
     if (pvcs.isEmpty() || observed.spec().racks().stream().noneMatch(this::storesRecordsOnPvcs)) {
       return List.of();
     }
-    
+
     // Even the PVCs of the Go operator are needed if the cluster would otherwise start empty.
-    boolean startsEmpty = pvcs.stream().noneMatch(this::isInStartedRack) && RackTopology.of(observed).statefulSets().isEmpty();
+    boolean startsEmpty =
+        pvcs.stream().noneMatch(this::isInStartedRack)
+            && RackTopology.of(observed).statefulSets().isEmpty();
     return pvcs.stream()
         .filter(pvc -> !isInStartedRack(pvc) && (isTracked(pvc) || startsEmpty))
         .toList();

@@ -50,15 +50,21 @@ class InheritedPvcsTest {
   }
 
   @Test
-void renamedVolumeMustBePutBackAlthoughAnotherVolumeStays() {
-String volumes = "{storage: {volumes: [{name: %s, aerospike: {path: /opt/aerospike/data}, source: {persistentVolume: {size: 10Gi}}}, {name: logs, aerospike: {path: /logs}, source: {persistentVolume: {size: 1Gi}}}]}}";
-ClusterSpec before = ClusterSpec.read(spec(2, "0").document().overlaidBy(Doc.of(volumes.formatted("data"))));
-ClusterSpec after = ClusterSpec.read(spec(2, "0").document().overlaidBy(Doc.of(volumes.formatted("other"))));
+  void renamedVolumeMustBePutBackAlthoughAnotherVolumeStays() {
+    String volumes =
+        "{storage: {volumes: [{name: %s, aerospike: {path: /opt/aerospike/data}, source: {persistentVolume: {size: 10Gi}}}, {name: logs, aerospike: {path: /logs}, source: {persistentVolume: {size: 1Gi}}}]}}";
+    ClusterSpec before =
+        ClusterSpec.read(spec(2, "0").document().overlaidBy(Doc.of(volumes.formatted("data"))));
+    ClusterSpec after =
+        ClusterSpec.read(spec(2, "0").document().overlaidBy(Doc.of(volumes.formatted("other"))));
 
-assertThat(unused(recreated(after, pvcsOf(before)))).extracting(Pvc::volume).containsExactly("data", "data");
-}
+    assertThat(unused(recreated(after, pvcsOf(before))))
+        .extracting(Pvc::volume)
+        .containsExactly("data", "data");
+  }
 
-@Test void implicitRackStartsBesideTheListedRacksAndIsRequired() {
+  @Test
+  void implicitRackStartsBesideTheListedRacksAndIsRequired() {
     TestCluster cluster = recreated(spec(2, "1"), pvcsOf(spec(2, "0")));
     pvcsOf(spec(2, "1")).forEach(cluster::withObject);
 

@@ -133,10 +133,15 @@ public final class StatusPrinter {
               + (completed ? "" : "; the phase is " + phase));
     }
     for (Problem problem : headline.others(status)) {
+      Optional<Advice> room = roomAdvice(problem, headline);
       entry(
           out,
           problem.needsPerson() ? "also" : "note",
-          problem.reason().text() + ": " + problem.message() + roomAdvice(problem, headline));
+          problem.reason().text()
+              + ": "
+              + problem.message()
+              + room.map(advice -> "; " + advice.action()).orElse(""));
+      room.flatMap(Advice::command).ifPresent(out::command);
     }
     entry(out, "note", Headline.unreadyServers(status).orElse(""));
     String generation = metadata.text("generation").orElse("");
@@ -157,11 +162,11 @@ public final class StatusPrinter {
     }
   }
 
-  /** Returns the action of a capacity problem, because its numbers are shown nowhere else. */
-  private static String roomAdvice(Problem problem, Headline headline) {
+  /** Returns the advice of a capacity problem, because its numbers are shown nowhere else. */
+  private static Optional<Advice> roomAdvice(Problem problem, Headline headline) {
     // One edit ends all problems that lack room, so the headline's action may already be that edit.
     boolean isShown = headline.shown().stream().limit(1).anyMatch(Problem::lacksRoom);
-    return problem.lacksRoom() && !isShown ? "; " + problem.advice().text() : "";
+    return problem.lacksRoom() && !isShown ? Optional.of(problem.advice()) : Optional.empty();
   }
 
   private void breaker(TextWriter out) {
