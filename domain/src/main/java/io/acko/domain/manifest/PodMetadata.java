@@ -1,7 +1,6 @@
 package io.acko.domain.manifest;
 
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.manifest.CustomMetadataIndex.Key;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ObjectNames;
@@ -37,7 +36,8 @@ public final class PodMetadata {
             .filter(key -> !RESERVED.matcher(key.name()).matches())
             .map(key -> key.copyFrom(template))
             .reduce(
-                new Key("annotations", ObjectNames.CUSTOM_METADATA).copyFrom(template),
+                new CustomMetadataIndex.Key("annotations", ObjectNames.CUSTOM_METADATA)
+                    .copyFrom(template),
                 JsonObject::overlaidBy));
   }
 }

@@ -4,7 +4,6 @@ import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
-import io.acko.domain.manifest.CustomMetadataIndex.Key;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.RecordedDefaults;
@@ -127,7 +126,8 @@ public final class PvcManifest {
    * Returns the keys that a PVC got from its template. The template is immutable, so a new PVC also
    * gets keys that the user has removed from the spec long ago.
    */
-  private static Stream<Key> keysFromTemplate(ObservedCluster observed, Pvc pvc) {
+  private static Stream<CustomMetadataIndex.Key> keysFromTemplate(
+      ObservedCluster observed, Pvc pvc) {
     JsonObject present = pvc.object().body().map("metadata");
     return observed
         .object(observed.names().statefulSet(pvc.rack()))

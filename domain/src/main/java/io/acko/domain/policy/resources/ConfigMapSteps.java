@@ -15,6 +15,7 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.storage.InheritedPvcs;
 import io.acko.domain.state.storage.InitializedPods;
 import io.acko.domain.state.storage.SupersededStorage;
 import io.acko.domain.state.storage.VolumeInitMarker;
@@ -29,7 +30,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.acko.domain.state.storage.InheritedPvcs;
 
 /** Plans the writes of the racks' ConfigMaps. */
 final class ConfigMapSteps {

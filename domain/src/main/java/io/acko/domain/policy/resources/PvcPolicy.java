@@ -1,12 +1,12 @@
 package io.acko.domain.policy.resources;
 
-import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.PvcManifest;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.Manifest;
+import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -17,6 +17,7 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.scaleup.StalePvcCheck;
 import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.InheritedPvcs;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.storage.VolumeInitState;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import io.acko.domain.state.storage.InheritedPvcs;
 
 /**
  * Manages the PVCs of the database pods, and keeps their labels and sizes up to date.
@@ -36,10 +36,10 @@ import io.acko.domain.state.storage.InheritedPvcs;
  * pod reuse a stale PVC, the PVC is marked for wiping.
  *
  * <p>PVCs are identified by the cluster UID label, because names are ambiguous between clusters and
- * a recreated cluster has the same name (F047, F048 in faults-of-other-operators.md). Every reconcile determines
- * again which PVCs to delete, so no deletion is forgotten after an operator crash (F046 in
- * faults-of-other-operators.md). A PVC may hold the last replica, so it is deleted only after the scale-down is
- * verified and the cluster is stable.
+ * a recreated cluster has the same name (F047, F048 in faults-of-other-operators.md). Every
+ * reconcile determines again which PVCs to delete, so no deletion is forgotten after an operator
+ * crash (F046 in faults-of-other-operators.md). A PVC may hold the last replica, so it is deleted
+ * only after the scale-down is verified and the cluster is stable.
  */
 public final class PvcPolicy implements ReconcilePolicy {
   private static final String WHY = "its pod was scaled down and cascadeDelete is true";

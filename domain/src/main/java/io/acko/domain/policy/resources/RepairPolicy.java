@@ -3,6 +3,7 @@ package io.acko.domain.policy.resources;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
 import io.acko.domain.failure.LastResort;
+import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedCluster;
@@ -28,7 +29,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import io.acko.domain.failure.Obstacle;
 
 /**
  * Keeps the database running while the spec cannot be applied.
@@ -156,8 +156,9 @@ public final class RepairPolicy {
     return awaitsStatefulSet(context)
         ? PolicyResult.waitFor(
             Reason.RESTORING_PODS,
-            Obstacle.of("The spec is not applied yet: a StatefulSet was deleted, and is restored from the previous spec first"
-                , new LastResort(
+            Obstacle.of(
+                "The spec is not applied yet: a StatefulSet was deleted, and is restored from the previous spec first",
+                new LastResort(
                     "if the API server rejects the previous spec, set spec.lifecycle.preflight to false",
                     LastResort.SKIP_PREFLIGHT.cost())),
             RECHECK)

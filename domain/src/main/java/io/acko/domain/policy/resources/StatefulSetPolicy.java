@@ -18,6 +18,7 @@ import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
+import io.acko.domain.state.storage.InheritedPvcs;
 import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.topology.HibernatedSpec;
 import io.acko.domain.state.topology.PodProfile;
@@ -28,7 +29,6 @@ import io.acko.domain.status.DisruptionState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import io.acko.domain.state.storage.InheritedPvcs;
 
 /**
  * Manages the StatefulSet of each rack and scales it up. The update strategy is {@code OnDelete},

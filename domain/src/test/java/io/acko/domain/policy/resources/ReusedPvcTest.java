@@ -2,6 +2,7 @@ package io.acko.domain.policy.resources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.FullText;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonObject;
@@ -22,7 +23,6 @@ import io.acko.domain.state.storage.VolumeInitState;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import io.acko.domain.FullText;
 
 /** Tests the reuse of PVCs that a scaled-down pod left behind. */
 class ReusedPvcTest {
@@ -105,7 +105,8 @@ class ReusedPvcTest {
     assertThat(steps(cluster)).isEmpty();
     assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(2);
     assertThat(StalePvcCheck.blocker(cluster.observed(), Rack.IMPLICIT, 2))
-        .hasValueSatisfying(why -> assertThat(FullText.of(why)).contains("cannot be wiped", "delete the PVC"));
+        .hasValueSatisfying(
+            why -> assertThat(FullText.of(why)).contains("cannot be wiped", "delete the PVC"));
   }
 
   /** Returns a cluster scaling from two to three pods, with a stale PVC for the third. */
