@@ -206,6 +206,8 @@ public final class HistoryOracle implements Oracle, MeshListener {
 
   @Override
   public void started(Server server) {
+    // A workload can set the cutoff by command, to stand for an eviction before the run began.
+    hasEverEvicted |= server.evictionCutoff(client.namespace()) > 0;
     incident();
   }
 
