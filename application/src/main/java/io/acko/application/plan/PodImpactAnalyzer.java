@@ -100,7 +100,8 @@ public record PodImpactAnalyzer(
             ? PodImpact.Action.RESTART
             : config.map(PodImpactAnalyzer::action).orElse(PodImpact.Action.UNCHANGED);
     if (action == PodImpact.Action.RESTART
-        && PlannedRefills.isRequested(desired, observed.names(), operation, pod)) {
+        && PlannedRefills.isRequested(
+            observed.resource().withSpec(desired.document()), operation, pod)) {
       why.add(
           DeletedRecords.withoutSpareNode(desired, observed.names()).findAny().isEmpty()
               ? "it returns empty and is refilled from the other replicas"

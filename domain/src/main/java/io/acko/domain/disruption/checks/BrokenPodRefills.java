@@ -92,7 +92,7 @@ public final class BrokenPodRefills {
   }
 
   private static List<String> emptied(SafetyContext context) {
-    return RefillRequest.namespaces(context.spec(), context.observed().names(), target(context));
+    return RefillRequest.namespaces(context.observed().resource(), target(context));
   }
 
   private static ObservedPod target(SafetyContext context) {

@@ -11,8 +11,6 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.state.storage.DeletedRecords;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.status.OperationState;
@@ -50,8 +48,7 @@ public final class PlannedRefills {
   public static boolean isStarting(
       ObservedCluster observed, PersistedOperatorState state, ObservedPod pod) {
     return !pod.ready()
-        && isRequested(
-            observed.resource().spec(), observed.resource().names(), state.operation(), pod)
+        && isRequested(observed.resource(), state.operation(), pod)
         && observed
             .node(pod.name())
             .flatMap(node -> node.host().uptime())
@@ -61,9 +58,9 @@ public final class PlannedRefills {
 
   /** Returns whether a planned restart of the pod, for any reason, empties its storage. */
   public static boolean isRequested(
-      ClusterSpec spec, ObjectNames names, Optional<OperationState> operation, ObservedPod pod) {
-    return RefillRequest.isRequestedFor(spec, operation, pod)
-        && !RefillRequest.namespaces(spec, names, pod).isEmpty();
+      ClusterResource resource, Optional<OperationState> operation, ObservedPod pod) {
+    return RefillRequest.isRequestedFor(resource.spec(), operation, pod)
+        && !RefillRequest.namespaces(resource, pod).isEmpty();
   }
 
   /**
@@ -84,8 +81,7 @@ public final class PlannedRefills {
                     !revisions.isCurrent(pod.name())
                         || RefillRequest.isPending(state.operation(), pod)
                         || pod.isOnAnyNodeOf(resource.spec().blockedNodes()))
-            .anyMatch(
-                pod -> isRequested(resource.spec(), resource.names(), state.operation(), pod));
+            .anyMatch(pod -> isRequested(resource, state.operation(), pod));
   }
 
   /**
@@ -138,8 +134,7 @@ public final class PlannedRefills {
     Stream<String> withoutRoom =
         observed.pods().stream()
             .filter(_ -> all.nodes().size() >= resource.spec().size())
-            .flatMap(
-                pod -> RefillRequest.namespaces(resource.spec(), resource.names(), pod).stream())
+            .flatMap(pod -> RefillRequest.namespaces(resource, pod).stream())
             .filter(name -> !allowsRefill(withoutOne, name));
     return Stream.concat(
             DeletedRecords.withoutSpareNode(resource.spec(), resource.names()), withoutRoom)

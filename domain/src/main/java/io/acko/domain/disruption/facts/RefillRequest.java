@@ -1,5 +1,6 @@
 package io.acko.domain.disruption.facts;
 
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.spec.ClusterSpec;
@@ -42,7 +43,7 @@ public final class RefillRequest {
     return context.isRestartRequested(pod)
         && context.revisions().isCurrent(name)
         && hasFailedServer(pod)
-        && !namespaces(context.spec(), context.observed().names(), pod).isEmpty();
+        && !namespaces(context.observed().resource(), pod).isEmpty();
   }
 
   private static boolean hasFailedServer(ObservedPod pod) {
@@ -71,15 +72,16 @@ public final class RefillRequest {
   public static Stream<String> namespaces(SafetyContext context, String pod) {
     return context.pod(pod).stream()
         .filter(found -> isRequestedFor(context.spec(), context.operatorState().operation(), found))
-        .flatMap(found -> namespaces(context.spec(), context.observed().names(), found).stream())
+        .flatMap(found -> namespaces(context.observed().resource(), found).stream())
         .filter(
             name -> !NamespacePresence.podsWithNamespace(context, List.of(pod), name).isEmpty());
   }
 
-  /** Returns the namespaces that a refill of this pod empties. */
-  public static List<String> namespaces(ClusterSpec spec, ObjectNames names, ObservedPod pod) {
-    return spec.rack(pod.rack()).stream()
-        .flatMap(rack -> NamespaceStorage.refilled(spec, rack, names).stream())
-        .toList();
+  /**
+   * Returns the namespaces that a refill of this pod empties. The pod of a removed rack is refilled
+   * like any other, because its records reach the other pods before the rack is gone.
+   */
+  public static List<String> namespaces(ClusterResource resource, ObservedPod pod) {
+    return NamespaceStorage.refilled(resource.spec(), resource.rack(pod.rack()), resource.names());
   }
 }

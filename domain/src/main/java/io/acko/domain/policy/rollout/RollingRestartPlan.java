@@ -276,8 +276,7 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
   }
 
   private boolean refills(ObservedPod pod) {
-    return PlannedRefills.isRequested(
-        observed.spec(), observed.names(), safety.operatorState().operation(), pod);
+    return PlannedRefills.isRequested(observed.resource(), safety.operatorState().operation(), pod);
   }
 
   /**

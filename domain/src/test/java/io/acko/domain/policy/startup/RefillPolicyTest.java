@@ -8,9 +8,11 @@ import io.acko.domain.disruption.DisruptionCheckResult;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
 import io.acko.domain.observation.KubernetesNodeHealth;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.ServerContainerState;
@@ -360,6 +362,20 @@ class RefillPolicyTest {
     cluster.reconcile();
 
     assertThat(refill().stage()).isEqualTo(Refill.Stage.REFILLING);
+  }
+
+  @Test
+  void refillsThePodOfARemovedRackToo() {
+    ClusterSpec twoRacks =
+        with(REFILL, "{\"rackConfig\": {\"racks\": [{\"id\": 1}, {\"id\": 2}]}}");
+    ObservedCluster observed =
+        TestCluster.stable(twoRacks)
+            .withSpec(with(REFILL, "{\"rackConfig\": {\"racks\": [{\"id\": 1}]}}"))
+            .observed();
+
+    assertThat(
+            RefillRequest.namespaces(observed.resource(), observed.pod("demo-2-0").orElseThrow()))
+        .containsExactly("test");
   }
 
   @Test

@@ -38,7 +38,7 @@ class RoomAdviceTest {
       delimiter = '|',
       value = {
         "8|true|raise spec.size to \\d, which restarts no pod: kubectl patch .*",
-        "4|true|.* no room for .*, so set filesize to \\d+M and the size of volume data to \\dGi, .*--type=json .*",
+        "4|true|.* no room for .*, so set filesize to \\d+M and the size of volume data to \\dGi \\(if .*\\), .*--type=json .*",
         "4|false|provide \\d more Kubernetes nodes .*, and raise spec.size to .*"
       })
   void advisesTheOneEditThatIsPossible(int machines, boolean canRestart, String advice) {

@@ -101,6 +101,8 @@ class PastFailuresTest {
     "a scale-down is undone before the status shows its start, short, 4100973",
     "all pods start with a ConfigMap that a user has damaged, chaos, 4200482",
     "the cluster is created again during a move to another rack, swarm, 4200805",
+    "a pod of a removed rack is restarted while it joins, reverts, 4300067",
+    "a restart repeats an eviction from before the run, swarm, 4300004",
     "an outdated pod returns after two others have failed, short, 3010194",
     "the first pod of a recreated cluster serves alone, short, 3010054",
     "a server that is cut off updates its outdated copy, short, 3009476",
