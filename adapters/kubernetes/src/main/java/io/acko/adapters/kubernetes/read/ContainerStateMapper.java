@@ -4,6 +4,7 @@ import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ObjectNames;
 import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
@@ -56,8 +57,22 @@ final class ContainerStateMapper {
                 PodProblem.isPlannedEnd(
                     Objects.requireNonNullElse(end.getExitCode(), -1),
                     Objects.requireNonNullElse(end.getMessage(), ""),
-                    Objects.requireNonNullElse(container.getRestartCount(), 0)))
+                    restartsBefore(end, container)))
         .isPresent();
+  }
+
+  /**
+   * Returns how often the container had been restarted before the run that has ended. The count in
+   * the status belongs to the container whose ID the status has. That is already the next one while
+   * it has been created but not started.
+   */
+  private static int restartsBefore(ContainerStateTerminated end, ContainerStatus container) {
+    int count = Objects.requireNonNullElse(container.getRestartCount(), 0);
+    boolean countsEndedRun =
+        (container.getState() != null && container.getState().getTerminated() != null)
+            || (end.getContainerID() != null
+                && end.getContainerID().equals(container.getContainerID()));
+    return countsEndedRun ? count : Math.max(0, count - 1);
   }
 
   private static boolean hasRun(ContainerStatus container) {

@@ -130,12 +130,14 @@ class PodMapperTest {
           state: {waiting: {reason: CrashLoopBackOff}}, lastState: %s                   | true  | ABSENT | false
           state: {waiting: {reason: CrashLoopBackOff}}, lastState: %s                   | false | ENDED  | true
           state: {waiting: {reason: CrashLoopBackOff}}, lastState: %s, restartCount: 2  | true  | ENDED  | true
+          state: {waiting: {}}, lastState: %s, restartCount: 1, containerID: next       | true  | ABSENT | false
+          state: {waiting: {reason: CrashLoopBackOff}}, lastState: %s, restartCount: 1, containerID: ended | true | ENDED | true
           state: {waiting: {reason: ErrImagePull}}, lastState: %s                       | true  | ABSENT | true
           """)
   void onlyTheFirstRunEndsAsPlanned(
       String status, boolean reports, ServerContainerState server, boolean fails) {
     String end =
-        "{terminated: {exitCode: 0, message: '%s'}}"
+        "{terminated: {exitCode: 0, containerID: ended, message: '%s'}}"
             .formatted(reports ? PodProblem.DATA_MISSING : "");
 
     ObservedPod pod =
