@@ -123,7 +123,10 @@ public record SchedulingRoomSurvey(SchedulingRoom room, Instant time, long gener
     List<Integer> unplaced = new ArrayList<>();
     for (int size = 1; size <= slots.size(); size++) {
       Slot slot = slots.get(size - 1);
-      if (isScheduled(observed, slot.pod())) {
+      // The facts are newer than the observation. A pod that only they show on a Kubernetes node
+      // has already taken its room there, and must not be placed a second time.
+      if (isScheduled(observed, slot.pod())
+          || facts.pod(observed.resource().key().namespace(), slot.pod()).isPresent()) {
         continue;
       }
       RackStatefulSet set = topology.forRack(slot.rack()).orElseThrow();

@@ -3,16 +3,21 @@ package io.acko.domain.policy.preflight;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.SchedulingFacts;
+import io.acko.domain.observation.SchedulingRoom;
+import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -65,6 +70,40 @@ class PodPlacementTest {
     PreflightFixture test = new PreflightFixture(SPREAD);
 
     assertThat(obstacle(test, Doc.of("{nodeSelector: {zone: west}}"), "east")).isEmpty();
+  }
+
+  @Test
+  void podThatWasScheduledAfterTheObservationIsCountedOnce() {
+    PreflightFixture test = new PreflightFixture(MEMORY.formatted("4Gi"));
+    test.cluster.podNames().forEach(pod -> test.cluster.pod(pod).on("a"));
+    ObservedCluster observed = test.cluster.withKubernetesNodes(Set.of("a"), Map.of()).observed();
+    JsonObject spec = statefulSet(observed).object().body().map("spec").map("template").map("spec");
+    String namespace = observed.resource().key().namespace();
+    List<JsonObject> pods =
+        IntStream.range(0, 4)
+            .mapToObj(
+                i -> Doc.of("{metadata: {name: demo-0-%d, namespace: %s}}".formatted(i, namespace)))
+            .map(pod -> pod.with("spec", spec))
+            .toList();
+    SchedulingFacts facts =
+        new SchedulingFacts(
+            List.of(node("a", "west")), Map.of(), Map.of("a", pods), Set.of(), List.of());
+    UnwatchedResources read =
+        new UnwatchedResources(
+            new TreeMap<>(),
+            observed.unwatched().schedulableNodes(),
+            new TreeMap<>(),
+            Map.of(),
+            new Reading.Unknown<>("not queried"),
+            new TreeMap<>(),
+            new TreeMap<>(),
+            Optional.of(new Reading.Known<>(facts)));
+
+    SchedulingRoom room =
+        SchedulingRoomSurvey.NONE.after(observed, read, test.cluster.now()).room();
+
+    assertThat(room.missingNodes(4)).isZero();
+    assertThat(room.missingNodes(5)).isOne();
   }
 
   private static JsonObject requesting(String memory) {
