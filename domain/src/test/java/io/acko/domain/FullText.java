@@ -13,7 +13,7 @@ public final class FullText {
 
   /** Returns the message and the last resorts. */
   public static String of(Obstacle obstacle) {
-    return obstacle.message() + of(obstacle.lastResorts());
+    return obstacle.text() + of(obstacle.lastResorts());
   }
 
   /** Returns the message and the last resorts, without the action. */
@@ -27,6 +27,8 @@ public final class FullText {
   }
 
   public static String of(List<LastResort> lastResorts) {
-    return lastResorts.stream().map(one -> "; " + one.labeled()).collect(Collectors.joining());
+    return lastResorts.stream()
+        .map(one -> "; Last resort: " + one.text() + "; cost: " + one.cost())
+        .collect(Collectors.joining());
   }
 }

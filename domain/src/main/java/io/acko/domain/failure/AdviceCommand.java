@@ -7,8 +7,7 @@ import io.acko.domain.api.Provisional;
 public enum AdviceCommand {
   DESCRIBE_POD,
   PREVIOUS_LOG,
-  REFILL_POD,
-  RESTORE_MISSING_RECORDS;
+  REFILL_POD;
 
   /**
    * The names that a command needs.
@@ -28,8 +27,6 @@ public enum AdviceCommand {
       case PREVIOUS_LOG -> "kubectl logs " + names.pod() + in + " --previous";
       case REFILL_POD ->
           "acko restart " + names.cluster() + in + " --pod " + names.pod() + " --refill";
-      case RESTORE_MISSING_RECORDS ->
-          "acko restore " + names.cluster() + in + " --existing-records Keep";
     };
   }
 }

@@ -70,7 +70,7 @@ public sealed interface Failure {
     }
   }
 
-  /** A permanent failure whose message and advice say which field to correct, and how. */
+  /** A failure whose message and advice say which field to correct, and how. */
   @PublicApi(only = {"reason", "message"})
   record Explained(Failure cause, String message, Advice advice) implements Failure {
     @Override

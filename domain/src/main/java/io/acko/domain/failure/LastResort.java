@@ -38,9 +38,4 @@ public record LastResort(String step, Optional<String> command, String cost) {
   public String text() {
     return step + command.map(": "::concat).orElse("");
   }
-
-  /** Returns the {@link #text} with a label and the cost, for output that has no separate list. */
-  public String labeled() {
-    return "Last resort: " + text() + "; cost: " + cost;
-  }
 }

@@ -3,6 +3,7 @@ package io.acko.domain.observation;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.status.Category;
@@ -66,6 +67,12 @@ public record TemplateResolver(
   private static boolean keepsPodDown(Problem problem) {
     return problem.is(Category.POD)
         || (problem.reason() == Reason.POD_PENDING && problem.severity() != Problem.Severity.INFO);
+  }
+
+  /** Returns the command that requests a new snapshot for a cluster. */
+  public static String resyncCommand(ClusterKey cluster) {
+    return "kubectl annotate asc %s -n %s %s=true"
+        .formatted(cluster.name(), cluster.namespace(), RESYNC);
   }
 
   /** Returns the name of the template that a spec references. */

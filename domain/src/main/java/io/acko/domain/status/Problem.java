@@ -1,7 +1,6 @@
 package io.acko.domain.status;
 
 import io.acko.domain.failure.Advice;
-import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Obstacle;
 import io.acko.domain.json.ApiEnum;
 import java.util.Collections;
@@ -63,13 +62,13 @@ public record Problem(
     this(reason, subject, message, reason.advice());
   }
 
-  /** Creates a problem with the advice of its reason, and the last resorts of the obstacle. */
+  /** Creates a problem with the advice of the obstacle, which that of the reason completes. */
   public Problem(Reason reason, String subject, Obstacle obstacle) {
     this(
         reason,
         subject,
         obstacle.message(),
-        Advice.of(reason.advice().action())
+        Advice.of(obstacle.action().orElse(reason.advice().action()))
             .or(obstacle.lastResorts())
             .or(reason.advice().lastResorts()));
   }
@@ -127,12 +126,6 @@ public record Problem(
    */
   public List<String> subjects() {
     return subject.isEmpty() ? List.of() : List.of(subject.split(", ", -1));
-  }
-
-  /** Returns the message and the last resorts, for a command that ends because of this problem. */
-  public String messageWithLastResorts() {
-    return Stream.concat(Stream.of(message), advice.lastResorts().stream().map(LastResort::labeled))
-        .collect(Collectors.joining(". "));
   }
 
   public Problem withSeverity(Severity other) {

@@ -24,8 +24,7 @@ public enum Reason implements ApiEnum {
       "RecordsMayBeLost",
       Category.DATA_LOSS,
       "so many Aerospike nodes lost their storage that some records may have lost all their replicas; this is reported for 24 hours",
-      "this report ends 24 hours after the loss; check the records, and restore missing ones",
-      AdviceCommand.RESTORE_MISSING_RECORDS),
+      "this report ends 24 hours after the loss; check the records, and restore missing ones"),
   RECORDS_MAY_BE_OVERWRITTEN(
       "RecordsMayBeOverwritten",
       Category.DATA_LOSS,
@@ -159,7 +158,7 @@ public enum Reason implements ApiEnum {
       "CapacityThreshold",
       Category.BLOCKED,
       "the Aerospike nodes would evict records that have a TTL. Either they reach an eviction threshold while the pod is away, or an earlier record eviction is repeated when the pod starts",
-      Advice.of("follow the message")
+      Advice.of("add room, or raise the threshold; the status gives the numbers")
           .or(
               new LastResort(
                   "if the Aerospike namespace is a cache, list it in spec.lifecycle.cacheNamespaces",
@@ -210,7 +209,7 @@ public enum Reason implements ApiEnum {
       "RefillRefused",
       Category.BLOCKED,
       "the server of a pod cannot start, but the operator does not empty the pod's storage, because the other pods may not hold every record",
-      "follow the message, or cancel the refill by removing spec.operations",
+      "start any other pod that is down, or cancel the refill by removing spec.operations",
       new LastResort(
           "if a volume is permanently lost, delete its PVC and its pod",
           LastResort.LOSES_ONLY_COPIES)),
@@ -261,7 +260,7 @@ public enum Reason implements ApiEnum {
       "InsufficientCapacity",
       Category.BLOCKED,
       "a change would take an Aerospike node to a limit at which it stops writes",
-      "make one of the changes in the message, or revert the change"),
+      "add room, or revert the change; the status gives the numbers"),
   SPEC_WOULD_LOSE_DATA(
       "SpecWouldLoseData",
       Category.BLOCKED,
@@ -737,7 +736,7 @@ public enum Reason implements ApiEnum {
       "PodNotReady",
       Category.WAITING,
       "another pod is not ready or is terminating",
-      "repair the pod named in the message",
+      "wait while the pod in the message starts or receives data; if it fails instead, repair it",
       new LastResort(
           "continue without a failed pod by raising spec.rackConfig.maxIgnorablePods",
           LastResort.LOSES_ONLY_COPIES),

@@ -127,7 +127,9 @@ class MissingDataFilesTest {
     single.pod("demo-0-0").reportMissingData();
     single.joined("A1").reconcile();
 
-    assertThat(single.status().problem(Reason.RECORDS_MAY_BE_LOST)).isPresent();
+    assertThat(single.status().problem(Reason.RECORDS_MAY_BE_LOST).orElseThrow().advice().command())
+        .as("a restore needs a schedule")
+        .isEmpty();
   }
 
   @ParameterizedTest(name = "{0}")

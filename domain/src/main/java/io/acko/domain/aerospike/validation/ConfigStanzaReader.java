@@ -38,6 +38,10 @@ final class ConfigStanzaReader {
     this.unknown = new UnknownParameterHints(table, findings);
   }
 
+  UnknownParameterHints hints() {
+    return unknown;
+  }
+
   ParsedConfigSection read(JsonObject document) {
     return new ParsedConfigSection(
         /* context= */ "",

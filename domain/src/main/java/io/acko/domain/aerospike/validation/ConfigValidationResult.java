@@ -56,7 +56,8 @@ public record ConfigValidationResult(ParsedConfigSection stanza, List<Validation
    */
   public static ConfigValidationResult of(EffectiveConfig config, int size, ParameterTable table) {
     List<ValidationFinding> collected = new ArrayList<>();
-    ParsedConfigSection root = new ConfigStanzaReader(table, collected).read(config.document());
+    ConfigStanzaReader reader = new ConfigStanzaReader(table, collected);
+    ParsedConfigSection root = reader.read(config.document());
     List<ValidationFinding> syntaxErrors = ValidationFinding.errors(collected);
     ConfigRuleContext context =
         new ConfigRuleContext(config.document(), root, size, table, collected);
@@ -65,7 +66,7 @@ public record ConfigValidationResult(ParsedConfigSection stanza, List<Validation
     return new ConfigValidationResult(
         root,
         Stream.concat(config.findings().stream(), collected.stream())
-            .filter(finding -> !isCausedBy(syntaxErrors, finding))
+            .filter(finding -> !isCausedBy(syntaxErrors, finding, reader.hints()))
             .distinct()
             .toList());
   }
@@ -74,18 +75,20 @@ public record ConfigValidationResult(ParsedConfigSection stanza, List<Validation
    * Returns whether a finding is only the result of a syntax error. A setting that has a syntax
    * error or a misspelled name is not also reported as missing.
    */
-  private static boolean isCausedBy(List<ValidationFinding> errors, ValidationFinding finding) {
+  private static boolean isCausedBy(
+      List<ValidationFinding> errors, ValidationFinding finding, UnknownParameterHints hints) {
     return MISSING_SETTING.stream().anyMatch(rule -> rule.descriptor().id().equals(finding.rule()))
-        && errors.stream().anyMatch(error -> causes(error, finding));
+        && errors.stream().anyMatch(error -> causes(error, finding, hints));
   }
 
-  private static boolean causes(ValidationFinding error, ValidationFinding finding) {
+  private static boolean causes(
+      ValidationFinding error, ValidationFinding finding, UnknownParameterHints hints) {
     String path = finding.path();
     String section =
         finding.rule().equals(CrossFieldRules.NO_BACKING.descriptor().id()) ? path : parent(path);
     return error.path().equals(path)
         || error.path().equals(path + ".type")
-        || (UnknownParameterHints.isMisspelling(error) && parent(error.path()).equals(section));
+        || (hints.isMisspelling(error) && parent(error.path()).equals(section));
   }
 
   private static String parent(String path) {

@@ -6,17 +6,21 @@ import io.acko.domain.aerospike.parameter.Replacements;
 import io.acko.domain.failure.ValidationFinding;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** Reports an unknown parameter name with a suggestion for the fix. */
 final class UnknownParameterHints {
-  private static final String DID_YOU_MEAN = "did you mean ";
 
   /** The naming style of the fields of the cluster spec. */
   private static final Pattern CAMEL_CASE = Pattern.compile("[a-z][A-Za-z]+");
 
   private final ParameterTable table;
   private final List<ValidationFinding> findings;
+
+  /** The paths of the names for which a similar name was suggested. */
+  private final Set<String> misspelled = new TreeSet<>();
 
   UnknownParameterHints(ParameterTable table, List<ValidationFinding> findings) {
     this.table = table;
@@ -51,7 +55,8 @@ final class UnknownParameterHints {
       return misplaced(location, elsewhere);
     }
     if (!similar.isEmpty()) {
-      return DID_YOU_MEAN + String.join(" or ", similar) + "?";
+      misspelled.add(location.path(key));
+      return "did you mean " + String.join(" or ", similar) + "?";
     }
     if (location.context().isEmpty() && CAMEL_CASE.matcher(key).matches()) {
       return "remove it, or move it out of aerospikeConfig if it is a field of the cluster spec";
@@ -59,9 +64,9 @@ final class UnknownParameterHints {
     return "remove it";
   }
 
-  /** Returns whether a finding reports a misspelled name. */
-  static boolean isMisspelling(ValidationFinding finding) {
-    return finding.fix().startsWith(DID_YOU_MEAN);
+  /** Returns whether a finding reports a name that is probably a misspelling of a known one. */
+  boolean isMisspelling(ValidationFinding finding) {
+    return misspelled.contains(finding.path());
   }
 
   private boolean isLoggingContext(ConfigLocation location, String key) {

@@ -4,11 +4,13 @@ import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.facts.CapacityFacts;
+import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.FullNodes;
 import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.CapacitySetting;
@@ -38,7 +40,7 @@ public final class CapacityChecks {
       "the usage is not known yet, because the nodes are still freeing space and counting records after the last migration";
 
   /** The time allowed for a node to free the blocks of partitions that have migrated away. */
-  private static final Duration DEFRAGMENTATION = Duration.ofMinutes(1);
+  public static final Duration DEFRAGMENTATION = Duration.ofMinutes(1);
 
   /** The longest wait for nsup, the server's periodic expiration scan, to count records again. */
   private static final Duration LONGEST_NSUP_WAIT = Duration.ofMinutes(15);
@@ -114,21 +116,27 @@ public final class CapacityChecks {
   }
 
   static List<Obstacle> checkNoRecordsEvicted(SafetyContext context, List<Assessment> assessments) {
-    SortedMap<String, String> risks = new TreeMap<>();
+    DataLossOverride consent = context.dataLossOverride();
+    SortedMap<String, Obstacle> risks = new TreeMap<>();
     for (Assessment assessment : assessments) {
-      assessment
-          .breaches(Limit.Outcome.EVICTS)
-          .forEach(
-              (name, breach) ->
-                  risks.computeIfAbsent(
-                      name,
-                      _ ->
-                          assessment.describe(breach)
-                              + "; "
-                              + CapacityFacts.advice(context, assessment)
+      for (Usage breach : assessment.breaches(Limit.Outcome.EVICTS).values()) {
+        if (!consent.covers(breach.namespace(), Loss.EVICTED_RECORDS)) {
+          risks.computeIfAbsent(
+              breach.namespace(),
+              _ ->
+                  Obstacle.of(assessment.describe(breach))
+                      .withAction(
+                          CapacityFacts.advice(context, assessment)
                               + adviceWithoutTtls(context, breach)));
+        }
+      }
     }
-    return context.dataLossOverride().failures(risks, _ -> Loss.EVICTED_RECORDS);
+    if (risks.isEmpty()) {
+      return List.of();
+    }
+    Obstacle all = Obstacle.joined(List.copyOf(risks.values()));
+    LastResort offer = consent.offer(List.copyOf(risks.keySet()), Loss.EVICTED_RECORDS);
+    return List.of(new Obstacle(all.message(), all.action(), List.of(offer)));
   }
 
   /**
@@ -160,10 +168,9 @@ public final class CapacityChecks {
           && !mayStopWrites(context, assessment, hasFullNode)) {
         return List.of(
             Obstacle.of(
-                breaches.stream().map(assessment::describe).collect(Collectors.joining("; "))
-                    + assessment.holdObstacle().map(why -> " (" + why + ")").orElse("")
-                    + "; "
-                    + advice(context, assessment, hasFullNode)));
+                    breaches.stream().map(assessment::describe).collect(Collectors.joining("; "))
+                        + assessment.holdObstacle().map(why -> " (" + why + ")").orElse(""))
+                .withAction(advice(context, assessment, hasFullNode)));
       }
     }
     return List.of();

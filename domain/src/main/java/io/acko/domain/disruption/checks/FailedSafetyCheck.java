@@ -10,6 +10,6 @@ import io.acko.domain.failure.Obstacle;
  */
 public record FailedSafetyCheck(SafetyCheck check, Obstacle obstacle) {
   public String message() {
-    return obstacle.message();
+    return obstacle.text();
   }
 }

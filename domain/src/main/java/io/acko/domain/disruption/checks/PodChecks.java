@@ -253,7 +253,7 @@ final class PodChecks {
               : List.of());
     }
     return context.targetIsDown() && !isCurrent && pod.server() != ServerContainerState.UNKNOWN
-        ? Obstacle.of(message, PendingPods.offerToDelete(pod.name()))
+        ? Obstacle.of(message, PendingPods.offerToDelete(context.observed(), pod.name()))
         : Obstacle.of(message);
   }
 

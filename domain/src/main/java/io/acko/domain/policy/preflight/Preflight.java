@@ -1,5 +1,6 @@
 package io.acko.domain.policy.preflight;
 
+import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
@@ -34,6 +35,7 @@ import io.acko.domain.state.topology.PodSpecHash;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedRacks;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -475,11 +477,36 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   Optional<Failure> failure(Instant now) {
     return problemAt(now)
         .filter(_ -> skipReason().isEmpty() && !isReported(now))
-        .map(
-            problem ->
-                isInconclusive(problem)
-                    ? new Failure.Inconclusive(problem.reason(), FAILED + describe(problem))
-                    : new Failure.PodFailed(problem.reason(), FAILED + describe(problem)));
+        .map(this::failureOf);
+  }
+
+  private Failure failureOf(PodProblem problem) {
+    Failure failure =
+        isInconclusive(problem)
+            ? new Failure.Inconclusive(problem.reason(), FAILED + describe(problem))
+            : new Failure.PodFailed(problem.reason(), FAILED + describe(problem));
+    return problem.cause() == Reason.OPEN_FILE_LIMIT_TOO_LOW ? tooManyFiles(failure) : failure;
+  }
+
+  /**
+   * Names the setting that exceeds the limit of open files. The failure stays transient, because
+   * that limit belongs to the Kubernetes node.
+   */
+  private Failure tooManyFiles(Failure failure) {
+    ClusterSpec spec = observed.spec();
+    int index = spec.racks().indexOf(rack);
+    String setting = "service.proto-fd-max";
+    String field = index < 0 ? setting : ConfigValidator.path(spec, index, setting);
+    String value =
+        ServerConfig.of(spec, rack)
+            .document()
+            .flatMap(config -> config.text("service", "proto-fd-max"))
+            .orElse("at its default");
+    return new Failure.Explained(
+        failure,
+        "%s is %s, which exceeds the container's limit of open files; lower it. %s"
+            .formatted(field, value, failure.message()),
+        Reason.OPEN_FILE_LIMIT_TOO_LOW.advice().or(failure.advice().lastResorts()));
   }
 
   /**

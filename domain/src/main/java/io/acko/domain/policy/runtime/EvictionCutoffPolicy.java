@@ -66,10 +66,8 @@ public final class EvictionCutoffPolicy implements ReconcilePolicy {
           DataLossOverride.of(context.resource()).offer(List.of(namespace), Loss.EVICTED_RECORDS);
       return PolicyResult.waitFor(
           Reason.CAPACITY_THRESHOLD,
-          Obstacle.of(
-              "The scale-up is waiting: %s; wait until then, or add more pods at once"
-                  .formatted(scaleUp.describe(breach)),
-              consent),
+          Obstacle.of("The scale-up is waiting: " + scaleUp.describe(breach), consent)
+              .withAction("wait until then, or add more pods at once"),
           RECHECK);
     }
     List<AerospikeEndpoint> servers =

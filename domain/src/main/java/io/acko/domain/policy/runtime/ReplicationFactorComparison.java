@@ -118,7 +118,7 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
       case ABSENT, ENDED -> Optional.empty();
       case RUNNING ->
           pod.terminating() || !isOrphan(name) || running(name).known().isEmpty()
-              ? Optional.of(PendingPods.mayHang(name))
+              ? Optional.of(PendingPods.mayHang(observed(), name))
               : Optional.empty();
       case UNKNOWN ->
           Optional.of(

@@ -176,12 +176,19 @@ public final class ReplicationFactorPolicy implements ReconcilePolicy {
                   breach ->
                       notApplied(
                           Reason.INSUFFICIENT_CAPACITY,
-                          replicas.explain(breach, context.observed().schedulingRoom())));
+                          Obstacle.of(replicas.describe(breach))
+                              .withAction(
+                                  replicas.advice(context.observed().schedulingRoom())
+                                      + ", or revert the change")));
     };
   }
 
   private static PolicyResult notApplied(Reason reason, String why) {
-    return PolicyResult.waitFor(reason, "The spec is not applied: " + why, SOON);
+    return notApplied(reason, Obstacle.of(why));
+  }
+
+  private static PolicyResult notApplied(Reason reason, Obstacle obstacle) {
+    return PolicyResult.waitFor(reason, obstacle.after("The spec is not applied: "), SOON);
   }
 
   /**

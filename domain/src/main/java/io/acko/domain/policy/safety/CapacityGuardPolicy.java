@@ -72,7 +72,9 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
       return PolicyResult.waitFor(
           breach.evicts() ? Reason.SPEC_WOULD_LOSE_DATA : Reason.INSUFFICIENT_CAPACITY,
           new Obstacle(
-              NOT_APPLIED + rack.explain(breach, context.observed().schedulingRoom()),
+              NOT_APPLIED + rack.describe(breach),
+              Optional.of(
+                  rack.advice(context.observed().schedulingRoom()) + ", or revert the change"),
               replicasFit ? consent.offer(breaches) : List.of()),
           RECHECK);
     }

@@ -74,7 +74,7 @@ public final class RoomReduction {
     Obstacle cause =
         context.observed().pods().stream()
             .filter(pod -> pod.server() == ServerContainerState.RUNNING && !pod.terminating())
-            .map(pod -> PendingPods.mayHang(pod.name()))
+            .map(pod -> PendingPods.mayHang(context.observed(), pod.name()))
             .findFirst()
             .orElse(causes.getFirst().obstacle());
     Usage first = tightened.getFirst();

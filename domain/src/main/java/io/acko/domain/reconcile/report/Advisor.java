@@ -1,11 +1,14 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.disruption.checks.CapacityChecks;
 import io.acko.domain.failure.Advice;
+import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.CopiedRack;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.state.topology.PodFailures;
 import io.acko.domain.state.topology.RemovedMembers;
 import io.acko.domain.status.Category;
+import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
@@ -33,7 +36,8 @@ import java.util.stream.Stream;
  *   <li>The problem is a consequence of another one, such as an outage that a crashing pod causes.
  *       It gets the advice of its cause, so that the user does not see conflicting actions, and is
  *       not told to wait for something that cannot end by itself.
- *   <li>More room would end the problem. All such problems get one edit: see {@link RoomAdvice}.
+ *   <li>More room would end the problem. All such problems get one edit, unless the servers are
+ *       still freeing the room of the last one: see {@link RoomAdvice}.
  *   <li>Otherwise the problem keeps its own advice.
  * </ol>
  */
@@ -69,7 +73,7 @@ final class Advisor {
 
   /** Returns the problems with their advice, without regard to a change of the running servers. */
   List<Problem> advise(List<Problem> problems) {
-    return problems.stream().map(problem -> with(problem, advice(problem))).toList();
+    return problems.stream().map(problem -> with(explained(problem), advice(problem))).toList();
   }
 
   /**
@@ -90,9 +94,10 @@ final class Advisor {
 
   private Advice advice(Problem problem) {
     return pendingEditOfPod(problem)
-        .or(() -> rejectedSetting(problem))
+        .or(() -> rejection(problem).map(Failure::advice))
         .or(() -> cause(problem).map(this::advice))
         .or(() -> obstacle(problem).map(obstacle -> actionOf(obstacle, problem)))
+        .or(() -> isFreeingRoom(problem) ? Optional.of(Advice.AWAIT_CHANGE) : Optional.empty())
         .or(() -> health.service().room(problem, input.observed()))
         .or(() -> RoomAdvice.ofPendingPod(problem, input.observed()))
         .orElse(problem.advice());
@@ -106,6 +111,27 @@ final class Advisor {
         .or(() -> awaitsConfigMap(problem) ? PendingCures.ofHalt(input, "") : Optional.empty());
   }
 
+  /**
+   * Returns whether the user's edit has added room that the servers do not show yet. They free the
+   * blocks of migrated records with a delay, and advice from that usage would ask for a needless
+   * second edit. The wait ends when the migrations have stood still or been over for that delay.
+   */
+  private boolean isFreeingRoom(Problem problem) {
+    ObservedCluster observed = input.observed();
+    ClusterStatus before = input.before();
+    return problem.lacksRoom()
+        && before.observedGeneration() == observed.resource().generation()
+        && before.problems().stream()
+            .filter(one -> one.lacksRoom() && one.subject().equals(problem.subject()))
+            .anyMatch(one -> one.advice().awaitsChange())
+        && observed.startedServers().size() >= observed.spec().size()
+        && before
+            .migration()
+            .map(migration -> migration.lastChecked().plus(CapacityChecks.DEFRAGMENTATION))
+            .filter(input.now()::isBefore)
+            .isPresent();
+  }
+
   /** Returns whether the pod starts only after the operator has rewritten a copied ConfigMap. */
   private boolean awaitsConfigMap(Problem problem) {
     return problem.reason() == Reason.POD_PENDING
@@ -116,7 +142,15 @@ final class Advisor {
             .isPresent();
   }
 
-  private Optional<Advice> rejectedSetting(Problem problem) {
+  /** Puts the rejected field and its fix first, unless the user has already corrected the spec. */
+  private Problem explained(Problem problem) {
+    return rejection(problem)
+        .filter(_ -> pendingEditOfPod(problem).isEmpty())
+        .map(failure -> problem.withMessage(failure.message()))
+        .orElse(problem);
+  }
+
+  private Optional<Failure> rejection(Problem problem) {
     if (!problem.is(Category.POD) && problem.reason() != Reason.RESTART_FAILED) {
       return Optional.empty();
     }
@@ -125,9 +159,7 @@ final class Advisor {
         .flatMap(name -> observed.pod(name).stream())
         .flatMap(pod -> PodFailures.rejection(observed, pod).stream())
         .findFirst()
-        .map(
-            failure ->
-                RejectedSpec.explain(observed.resource(), input.warnings(), failure).advice());
+        .map(failure -> RejectedSpec.explain(observed.resource(), input.warnings(), failure));
   }
 
   /** Returns the problem of a pod that explains this problem completely. */

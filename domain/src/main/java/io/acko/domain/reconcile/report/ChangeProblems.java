@@ -90,7 +90,7 @@ final class ChangeProblems {
         Obstacle obstacle = blockers.getFirst().obstacle();
         String message =
             "Replacement of %s is waiting: %s. %s"
-                .formatted(pod, obstacle.message(), Problem.describe(List.of(node)));
+                .formatted(pod, obstacle.text(), Problem.describe(List.of(node)));
         return Optional.of(
             new Problem(
                 blockers.getFirst().check().reason(),
@@ -213,8 +213,11 @@ final class ChangeProblems {
                 blocked.map(Problem::message).orElse(activity));
     List<LastResort> lastResorts =
         blocked.map(wait -> wait.advice().lastResorts()).orElse(List.of());
+    // The headline shows this problem instead of the blocked change, so it needs that action.
+    Optional<String> action =
+        blocked.filter(Problem::needsPerson).map(wait -> wait.advice().text());
     return Optional.of(
-        new Problem(Reason.DISRUPTION_OVERDUE, "", new Obstacle(message, lastResorts)));
+        new Problem(Reason.DISRUPTION_OVERDUE, "", new Obstacle(message, action, lastResorts)));
   }
 
   /** Returns the failure that has opened the breaker, or that is being retried. */

@@ -8,10 +8,10 @@ import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.tracking.DataLossDetector;
 import io.acko.domain.failure.Advice;
 import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.DisruptionState;
@@ -88,7 +88,6 @@ final class DataProblems {
         planned.explainsAllAbsences() && DataLossDetector.isAccepted(context, loss)
             ? Problem.Severity.INFO
             : Problem.Severity.CRITICAL;
-    ClusterKey key = input.observed().resource().key();
     // The incident lasts while nodes are listed as lost and the cluster has not been stable since
     // the loss. Afterwards the problem remains as a warning.
     boolean lasts =
@@ -99,8 +98,19 @@ final class DataProblems {
             namespaces,
             "Records of namespace %s may be lost: %s had stopped without keeping the data"
                 .formatted(namespaces, pods),
-            Reason.RECORDS_MAY_BE_LOST.advice(key, /* pod= */ ""))
+            afterLoss(input.observed()))
         .withSeverity(lasts ? whileItLasts : Problem.Severity.WARNING);
+  }
+
+  /** The command needs a schedule, which tells it where the backups are. */
+  private static Advice afterLoss(ObservedCluster observed) {
+    Advice general = Reason.RECORDS_MAY_BE_LOST.advice();
+    return observed.kubernetes().backups().stream()
+        .filter(BackupResource.Schedule.class::isInstance)
+        .map(BackupResource.Schedule.class::cast)
+        .findFirst()
+        .map(schedule -> Advice.of(general.action(), ScheduleCommands.restore(schedule)))
+        .orElse(general);
   }
 
   /** Returns whether the user has accepted this loss in all these Aerospike namespaces. */

@@ -10,6 +10,7 @@ import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.FieldPath;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.reconcile.report.ErrorWords.Mention;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
@@ -65,18 +66,33 @@ public final class RejectedSpec {
       return failure;
     }
     return failure instanceof Failure.InvalidSpec(List<ValidationFinding> errors)
-        ? invalid(failure, errors)
+        ? invalid(resource, failure, errors)
         : new RejectedSpec(resource, warnings, failure).explain();
   }
 
   /** The message of a validation error already begins with the field, its value and the fix. */
-  private static Failure invalid(Failure failure, List<ValidationFinding> errors) {
+  private static Failure invalid(
+      ClusterResource resource, Failure failure, List<ValidationFinding> errors) {
     if (errors.isEmpty()) {
       return failure;
     }
     String first = correct(errors.getFirst().path(), errors.getFirst());
     String others = errors.size() > 1 ? "; also correct the other errors in the message" : "";
-    return new Failure.Explained(failure, failure.message(), Advice.of(first + others));
+    return new Failure.Explained(
+        failure, failure.message(), advice(resource, first + others, /* mayBeInherited= */ true));
+  }
+
+  /**
+   * A cluster that has run keeps its snapshot of a template, so a correction of the template takes
+   * effect only with a resync.
+   */
+  private static Advice advice(ClusterResource resource, String action, boolean mayBeInherited) {
+    if (!mayBeInherited || resource.spec().templateName().isEmpty() || !resource.hasEverFormed()) {
+      return Advice.of(action);
+    }
+    return Advice.of(
+        action + "; if you make that edit in the template, apply it to this cluster afterwards",
+        TemplateResolver.resyncCommand(resource.key()));
   }
 
   private static String correct(String field, ValidationFinding finding) {
@@ -92,7 +108,8 @@ public final class RejectedSpec {
       String action = failure.advice().action();
       return explained(
           "The operator cannot tell which field %s rejects; %s".formatted(rejecter, action),
-          action);
+          action,
+          fields);
     }
     if (suspects.size() > 1) {
       return several(suspects);
@@ -101,7 +118,8 @@ public final class RejectedSpec {
     SpecField field = suspects.getFirst();
     String verdict =
         named.isEmpty() ? ", which is probably what %s rejects; " : ", which %s rejects; ";
-    return explained(state(field) + verdict.formatted(rejecter) + fix(field), action(field));
+    return explained(
+        state(field) + verdict.formatted(rejecter) + fix(field), action(field), suspects);
   }
 
   private Failure several(List<SpecField> suspects) {
@@ -122,14 +140,15 @@ public final class RejectedSpec {
             : listed.stream()
                 .map(this::action)
                 .collect(Collectors.joining(canUndo ? ", and " : ", or "));
-    return explained(causes, action);
+    return explained(causes, action, suspects);
   }
 
-  private Failure explained(String lead, String action) {
+  private Failure explained(String lead, String action, List<SpecField> suspects) {
     return new Failure.Explained(
         failure,
         lead + ". " + failure.message(),
-        Advice.of(action).or(failure.advice().lastResorts()));
+        advice(resource, action, !suspects.stream().allMatch(this::isWritten))
+            .or(failure.advice().lastResorts()));
   }
 
   private boolean isOfServer() {
@@ -260,17 +279,18 @@ public final class RejectedSpec {
             .orElse("remove " + label));
   }
 
+  /** Returns whether the resource itself has the field, and does not inherit it from a template. */
+  private boolean isWritten(SpecField field) {
+    return field.value().isEmpty()
+        || FieldPath.parse(field.path()).in(JsonObject.of("spec", resource.rawSpec())).isPresent();
+  }
+
   /** Returns the path, and says so if the user will not find the field there. */
   private String label(SpecField field) {
-    boolean isWritten =
-        field.value().isEmpty()
-            || FieldPath.parse(field.path())
-                .in(JsonObject.of("spec", resource.rawSpec()))
-                .isPresent();
     return resource
         .spec()
         .templateName()
-        .filter(_ -> !isWritten)
+        .filter(_ -> !isWritten(field))
         .map(name -> field.path() + " (from the template " + name + " or spec.overrides)")
         .orElse(field.path());
   }

@@ -47,13 +47,8 @@ final class TemplateEvents {
                 "Template "
                     + snapshot.name()
                     + " has changed; the cluster still uses its earlier snapshot. To apply the "
-                    + "change, run: kubectl annotate asc "
-                    + resource.key().name()
-                    + " -n "
-                    + resource.key().namespace()
-                    + " "
-                    + TemplateResolver.RESYNC
-                    + "=true",
+                    + "change, run: "
+                    + TemplateResolver.resyncCommand(resource.key()),
                 "drift/" + snapshot.name() + "/" + snapshot.taken()))
         : Optional.empty();
   }

@@ -612,14 +612,15 @@ public final class PendingPods {
    * Returns the obstacle of a running server that blocks a change and may never become ready by
    * itself.
    */
-  public static Obstacle mayHang(String pod) {
-    return Obstacle.of(pod + " is running but not ready", offerToDelete(pod));
+  public static Obstacle mayHang(ObservedCluster observed, String pod) {
+    return Obstacle.of(pod + " is running but not ready", offerToDelete(observed, pod));
   }
 
   /** Returns the last resort for an unready pod that blocks a change. */
-  public static LastResort offerToDelete(String pod) {
+  public static LastResort offerToDelete(ObservedCluster observed, String pod) {
     return new LastResort(
-        "if the pod stays unready, kubectl delete pod " + pod + " unblocks the change",
+        "if " + pod + " stays unready, delete it to unblock the change",
+        "kubectl delete pod " + pod + " -n " + observed.resource().key().namespace(),
         "this loses the records that only this pod holds outside a PVC, or in a data file that the spec no longer uses");
   }
 

@@ -3,6 +3,7 @@ package io.acko.domain.policy.preflight;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.observation.PodProblem;
+import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,17 @@ class PreflightCleanupPolicyTest {
     assertThat(
             test.cluster.status().problem(Reason.RECONCILE_ERROR).orElseThrow().advice().action())
         .startsWith("create the Secret");
+  }
+
+  @Test
+  void namesTheSettingThatExceedsTheLimitOfOpenFiles() {
+    String log = "CRITICAL (config): (cfg.c:4783) 1024 system file descriptors not enough";
+
+    test.withPod(PodProblem.terminated("aerospike-server", "Error", 134, log)).reconcile();
+
+    Problem problem = test.cluster.status().problem(Reason.RECONCILE_ERROR).orElseThrow();
+    assertThat(problem.message()).startsWith("spec.aerospikeConfig.service.proto-fd-max is ");
+    assertThat(problem.advice().action()).startsWith("lower service.proto-fd-max");
   }
 
   @Test

@@ -22,6 +22,8 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -149,6 +151,9 @@ class ScaleDownPolicyTest {
     assertThat(next(cluster, Duration.ofMinutes(5))).isEmpty();
     assertThat(cluster.status().condition(ConditionType.DISRUPTION_BLOCKED).orElseThrow().reason())
         .isEqualTo("InsufficientCapacity");
+    Problem wait = cluster.status().problem(Reason.INSUFFICIENT_CAPACITY).orElseThrow();
+    assertThat(wait.advice().action()).startsWith("keep 3 pods");
+    assertThat(wait.message()).doesNotContain(wait.advice().action());
     cluster
         .podNames()
         .forEach(

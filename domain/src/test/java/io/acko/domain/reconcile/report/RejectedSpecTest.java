@@ -124,6 +124,22 @@ class RejectedSpecTest {
   }
 
   @Test
+  void correctionOfATemplateNeedsAResync() {
+    ClusterSpec written = ClusterSpec.read(Doc.of("{templateRef: {name: t}}"));
+    ClusterResource resource =
+        Clusters.resource(written)
+            .withStatus(
+                ClusterStatus.NONE.withAppliedSpec(config("service: {batch-index-threads: 4}")))
+            .withSpec(
+                written.document().overlaidBy(config("service: {batch-index-threads: 9999}")));
+    Failure rejected = new Failure.Rejected(FailureReason.REJECTED_BY_AEROSPIKE, TOO_MANY);
+
+    assertThat(RejectedSpec.explain(resource, List.of(), rejected).advice().text())
+        .contains("(from the template t or spec.overrides) back to 4")
+        .endsWith("acko.io/resync-template=true");
+  }
+
+  @Test
   void withoutEvidenceNoFieldIsBlamed() {
     ClusterResource created = Clusters.resource(TestCluster.spec(3));
     Failure inconclusive = new Failure.Inconclusive(FailureReason.REJECTED_BY_AEROSPIKE, NO_HINT);
@@ -197,6 +213,7 @@ class RejectedSpecTest {
                 status.phaseReason(),
                 status.lastReconcileError(),
                 status.condition(ConditionType.STALLED).orElseThrow().message(),
+                status.problem(Reason.REJECTED_BY_AEROSPIKE).orElseThrow().message(),
                 cluster.lastResult().events().stream()
                     .filter(event -> event.reason().equals("PermanentError"))
                     .map(ClusterEvent::message)

@@ -13,6 +13,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,6 +91,21 @@ class RoomAdviceTest {
   }
 
   @Test
+  void asksForNoSecondEditWhileTheServersFreeTheRoomOfTheFirst() {
+    start("").withAgents().withRoomFor(8, PLENTY);
+    report(FULL);
+    cluster.withUnappliedSpec(with(cluster.spec(), "size: 6"));
+    cluster.reporting("statistics/migrate_partitions_remaining", "9");
+    assertThat(report(FULL)).isEqualTo(Advice.AWAIT_CHANGE);
+    List.of("demo-0-3", "demo-0-4", "demo-0-5").forEach(pod -> cluster.addPod(pod, 0, "B0B"));
+    cluster.replicas("demo-0", 6).joined("B0B");
+
+    assertThat(report(FULL, Duration.ofSeconds(20))).isEqualTo(Advice.AWAIT_CHANGE);
+    assertThat(report(FULL, Duration.ofSeconds(20))).isEqualTo(Advice.AWAIT_CHANGE);
+    assertThat(report(FULL).action()).startsWith("set data-size");
+  }
+
+  @Test
   void nodesAreReadOnlyForALackOfRoomAndAFailedReadKeepsTheAnswer() {
     ClusterResource resource = start("").withRoomFor(3, PLENTY).observed().resource();
     assertThat(SchedulingRoomSurvey.isNeededFor(cluster.status(), resource)).isFalse();
@@ -130,13 +146,15 @@ class RoomAdviceTest {
   }
 
   private Advice report(String values) {
+    return report(values, Duration.ofMinutes(1));
+  }
+
+  private Advice report(String values, Duration later) {
     for (String value : values.split(" ", -1)) {
       String[] pair = value.split("=", 2);
-      cluster
-          .podNames()
-          .forEach(pod -> cluster.pod(pod).responses().set("namespace/test/" + pair[0], pair[1]));
+      cluster.reporting("namespace/test/" + pair[0], pair[1]);
     }
-    cluster.later(Duration.ofMinutes(1)).reconcile();
+    cluster.later(later).reconcile();
     return cluster.status().problem(Reason.DATA_USED_PCT).orElseThrow().advice();
   }
 }

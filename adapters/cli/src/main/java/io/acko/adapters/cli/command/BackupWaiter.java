@@ -55,13 +55,8 @@ final class BackupWaiter {
             () ->
                 new Result(
                     TIMED_OUT,
-                    "has not finished within --timeout: %s%s To cancel it, run: kubectl delete %s %s -n %s"
-                        .formatted(
-                            state,
-                            state.endsWith(".") ? "" : ".",
-                            key.kind().plural(),
-                            key.name(),
-                            key.namespace())));
+                    "has not finished within --timeout (%s). To cancel it, run: kubectl delete %s %s -n %s"
+                        .formatted(state, key.kind().plural(), key.name(), key.namespace())));
   }
 
   private Optional<Result> onRead(JsonObject object, Duration elapsed) {

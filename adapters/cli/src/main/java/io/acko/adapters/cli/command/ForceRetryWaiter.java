@@ -15,6 +15,7 @@ import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.RetryOutcome;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -71,7 +72,7 @@ final class ForceRetryWaiter {
           Optional.of(
               new Result(
                   BLOCKED,
-                  "is blocked (" + cause.reason().text() + "): " + cause.messageWithLastResorts()));
+                  "is blocked (" + cause.reason().text() + "): " + Problem.report(List.of(cause))));
       case RetryOutcome.Pending _ -> {
         printer.show(elapsed, state);
         yield Optional.empty();

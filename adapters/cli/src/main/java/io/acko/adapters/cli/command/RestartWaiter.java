@@ -14,6 +14,7 @@ import io.acko.domain.status.MigrationStatus;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.Problem;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Shows the progress of a restart operation and determines its result. */
@@ -29,7 +30,7 @@ final class RestartWaiter {
   private static final Duration BLOCKED_AFTER = Duration.ofMinutes(1);
 
   private static final String STILL_REQUESTED =
-      " The restart is still requested; remove spec.operations to cancel it.";
+      " (the restart is still requested; remove spec.operations to cancel it)";
 
   private final String id;
   private final ProgressPrinter printer;
@@ -137,11 +138,10 @@ final class RestartWaiter {
                 unfinished(
                     BLOCKED,
                     "is blocked (" + one.reason().text() + ")",
-                    one.messageWithLastResorts()));
+                    Problem.report(List.of(one))));
   }
 
   private static Result unfinished(int exitCode, String what, String why) {
-    return new Result(
-        exitCode, what + ": " + why + (why.endsWith(".") ? "" : ".") + STILL_REQUESTED);
+    return new Result(exitCode, what + ": " + why + STILL_REQUESTED);
   }
 }

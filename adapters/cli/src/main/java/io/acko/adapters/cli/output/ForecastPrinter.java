@@ -9,7 +9,6 @@ import io.acko.application.plan.PodImpact;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.Limit;
 import io.acko.domain.capacity.Usage;
-import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.status.ChangeProgress;
 import io.acko.domain.status.Problem;
@@ -152,9 +151,7 @@ final class ForecastPrinter {
     }
     for (Problem wait : waits) {
       writer.item("  !  ", wait.message() + " [" + wait.reason().text() + "]");
-      for (LastResort one : wait.advice().lastResorts()) {
-        writer.item("     ", one.labeled());
-      }
+      AdvicePrinter.print(wait, writer);
     }
   }
 

@@ -154,6 +154,7 @@ public final class PlanDocument {
     return JsonObject.build()
         .put("reason", wait.reason().text())
         .put("message", wait.message())
+        .put("action", wait.advice().text())
         .put(
             "lastResorts",
             JsonArray.of(

@@ -217,10 +217,7 @@ public final class PlanPrinter {
       String message = isInConclusion ? "as described below" : one.message();
       writer.item("  waits  ", message + " [" + one.reason().text() + "]");
       if (!isInConclusion) {
-        one.problem()
-            .advice()
-            .lastResorts()
-            .forEach(way -> writer.text("         ", way.labeled()));
+        AdvicePrinter.print(one.problem(), writer);
       }
     }
   }

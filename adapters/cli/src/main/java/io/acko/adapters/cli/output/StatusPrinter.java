@@ -210,9 +210,7 @@ public final class StatusPrinter {
     out.line("Last resorts, if nothing above helps:");
     for (LastResort one : all) {
       out.blank();
-      entry(out, "way out", one.step());
-      one.command().ifPresent(out::command);
-      entry(out, "cost", one.cost());
+      AdvicePrinter.print(one, out);
     }
   }
 

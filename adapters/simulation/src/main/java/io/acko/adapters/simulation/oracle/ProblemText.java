@@ -20,7 +20,7 @@ public final class ProblemText {
   /** Returns only the last resorts. */
   public static String lastResorts(Problem problem) {
     return problem.advice().lastResorts().stream()
-        .map(one -> "; " + one.labeled())
+        .map(one -> "; Last resort: " + one.text() + "; cost: " + one.cost())
         .collect(Collectors.joining());
   }
 }

@@ -327,7 +327,13 @@ final class RoutineWorkload {
   }
 
   private Optional<String> message(Reason reason) {
-    return env.user().cluster().orElseThrow().clusterStatus().problem(reason).map(Problem::message);
+    return env.user()
+        .cluster()
+        .orElseThrow()
+        .clusterStatus()
+        .problem(reason)
+        .map(List::of)
+        .map(Problem::describe);
   }
 
   /** The workload goes on after a false alarm, which would otherwise hide a later loss. */

@@ -144,7 +144,7 @@ final class StatusFollower {
    */
   private Optional<Long> advisedThreshold() {
     return blocked()
-        .flatMap(blocked -> find(THRESHOLD, blocked.message()))
+        .flatMap(blocked -> find(THRESHOLD, Problem.describe(List.of(blocked))))
         .filter(_ -> disks.mayReachThreshold(desiredThreshold()))
         .map(Long::parseLong);
   }
@@ -170,7 +170,7 @@ final class StatusFollower {
   }
 
   private Optional<String> advisedInfoCommand() {
-    return blocked().flatMap(blocked -> find(INFO_COMMAND, blocked.message()));
+    return blocked().flatMap(blocked -> find(INFO_COMMAND, Problem.describe(List.of(blocked))));
   }
 
   /**
