@@ -73,7 +73,9 @@ class RestartWaiterTest {
     var result = restart();
 
     assertResult(result, 4, "is blocked (LastReplica)");
-    assertThat(result.toString()).contains("allow-data-loss=test@");
+    assertThat(result.toString())
+        .contains("raise the replication-factor", "acko status lists other ways out")
+        .doesNotContain("allow-data-loss");
     assertThat(out.toString())
         .contains("may hold the only")
         .doesNotContain("...", "allow-data-loss");

@@ -78,8 +78,8 @@ class OnCallTest {
                 });
     apply(spec -> spec.protoFdMax(20_000));
 
-    assertThat(head())
-        .contains("directory", SAFE, "set spec.aerospikeConfig.service.proto-fd-max back to");
+    assertThat(head()).contains("directory", SAFE, "proto-fd-max is 20000", "set it back to 15000");
+    assertThat(text()).contains("set spec.aerospikeConfig.service.proto-fd-max back to");
   }
 
   @Test
