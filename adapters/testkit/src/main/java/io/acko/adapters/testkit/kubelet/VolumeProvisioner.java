@@ -15,7 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Provisions a PV for each pending PVC whose StorageClass exists, and deletes it with the PVC.
+ * Provisions a PV for each pending PVC whose StorageClass has a provisioner, and deletes it with
+ * the PVC.
  *
  * <p>Binding is immediate even with WaitForFirstConsumer, because the PVs have no node affinity.
  */
@@ -84,14 +85,18 @@ final class VolumeProvisioner implements AutoCloseable {
     }
     try {
       String desired = claim.getSpec().getStorageClassName();
-      if (desired == null
-          || desired.isEmpty()
-          || client.storage().v1().storageClasses().withName(desired).get() != null) {
+      if (desired == null || desired.isEmpty() || hasProvisioner(desired)) {
         client.resource(volume(claim)).patch(FieldOwner.apply());
       }
     } catch (KubernetesClientException e) {
       LOG.debug("Will retry {}: {}", claim.getMetadata().getName(), e.getMessage());
     }
+  }
+
+  /** A class without a provisioner uses only the volumes that a test has created by hand. */
+  private boolean hasProvisioner(String name) {
+    StorageClass found = client.storage().v1().storageClasses().withName(name).get();
+    return found != null && !"kubernetes.io/no-provisioner".equals(found.getProvisioner());
   }
 
   private void remove(PersistentVolume volume) {
