@@ -2,7 +2,7 @@ package io.acko.application.plan;
 
 import io.acko.domain.aerospike.diff.ChangeImpact;
 import io.acko.domain.aerospike.diff.ConfigChangeSet;
-import io.acko.domain.disruption.checks.PlannedRefills;
+import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
@@ -10,6 +10,7 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ConfigUpdate;
 import io.acko.domain.state.storage.DeletedRecords;
+import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.status.OperationState;
 import java.util.ArrayList;
@@ -100,8 +101,8 @@ public record PodImpactAnalyzer(
             ? PodImpact.Action.RESTART
             : config.map(PodImpactAnalyzer::action).orElse(PodImpact.Action.UNCHANGED);
     if (action == PodImpact.Action.RESTART
-        && PlannedRefills.isRequested(
-            observed.resource().withSpec(desired.document()), operation, pod)) {
+        && RefillRequest.isRequestedFor(desired, operation, pod)
+        && !NamespaceStorage.refilled(desired, rack, observed.names()).isEmpty()) {
       why.add(
           DeletedRecords.withoutSpareNode(desired, observed.names()).findAny().isEmpty()
               ? "it returns empty and is refilled from the other replicas"

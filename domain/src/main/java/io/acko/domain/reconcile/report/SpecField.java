@@ -2,6 +2,9 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.json.FieldPath;
 import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonBoolean;
+import io.acko.domain.json.JsonNull;
+import io.acko.domain.json.JsonNumber;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonString;
@@ -62,7 +65,8 @@ record SpecField(
     switch (value.orElse(JsonObject.EMPTY)) {
       case JsonObject section when !section.isEmpty() -> addEntries(section, fields);
       case JsonArray list when !list.maps().isEmpty() -> addItems(list, fields);
-      default -> fields.add(this);
+      case JsonObject _, JsonArray _, JsonString _, JsonNumber _, JsonBoolean _, JsonNull _ ->
+          fields.add(this);
     }
   }
 
