@@ -33,9 +33,11 @@ class AckoSamplesTest {
   /** The warning rules that each sample triggers. */
   private static final Map<String, List<String>> EXPECTED_WARNINGS =
       Map.ofEntries(
-          Map.entry("aerospike-3node", List.of()),
-          Map.entry("aerospike-acl", List.of("config-security-ignored", "acl-on-community")),
-          Map.entry("aerospike-basic", List.of()),
+          Map.entry("aerospike-3node", List.of("log-file-not-rotated")),
+          Map.entry(
+              "aerospike-acl",
+              List.of("config-security-ignored", "log-file-not-rotated", "acl-on-community")),
+          Map.entry("aerospike-basic", List.of("log-file-not-rotated")),
           Map.entry(
               "aerospike-multirack", List.of("rack-namespaces-ignored", "racks-share-replicas")),
           Map.entry(
