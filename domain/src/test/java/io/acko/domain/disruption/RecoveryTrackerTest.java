@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.observation.ServerContainerState;
 import java.time.Duration;
@@ -107,6 +108,18 @@ class RecoveryTrackerTest {
 
     assertThat(holders(cluster).snapshot().sources())
         .isEqualTo(sources.isEmpty() ? List.of() : pods(sources));
+  }
+
+  @Test
+  void firstMembersAfterTheLossOfEveryVolumeAreProtectedBeforeTheirMigrationsEnd() {
+    TestCluster cluster = stable(3, 2);
+    pods("0 1 2").forEach(pod -> replaceWithEmptyPod(cluster, pod));
+
+    cluster.joined("A1").reporting(MIGRATIONS, "7").withHistoryUpdated();
+
+    assertThat(holders(cluster).snapshot().sources()).isEqualTo(pods("0 1 2"));
+    assertThat(MinClusterSize.of(cluster.safety()).size()).isEqualTo(3);
+    assertThat(cluster.operatorState().possibleDataLoss()).isPresent();
   }
 
   @Test

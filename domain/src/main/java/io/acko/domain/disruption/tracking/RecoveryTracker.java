@@ -51,9 +51,29 @@ final class RecoveryTracker {
     return settled
         .filter(cluster -> hasRecovered(cluster, holders.get()))
         .map(cluster -> snapshot(context, cluster.key(), cluster.pods()))
+        .or(() -> afterTotalLoss(holders.get(), clusters))
         .or(() -> withJoinedPods(holders.get(), clusters))
         .map(state::withHolders)
         .orElse(state);
+  }
+
+  /**
+   * Returns the members of the first cluster that forms after every stored copy was lost. No holder
+   * is left that they could join, but clients already write to them. One of them may have served
+   * alone at first, so they all count as sources until their migrations end.
+   */
+  private static Optional<StableClusterSnapshot> afterTotalLoss(
+      RecordHolders holders, List<FormedCluster> clusters) {
+    SafetyContext context = holders.context();
+    if (clusters.size() != 1
+        || holders.protectedReplicas().isEmpty()
+        || RequiredMembers.of(context).isPresent()) {
+      return Optional.empty();
+    }
+    StableClusterSnapshot before = holders.snapshot();
+    List<String> members = clusters.getFirst().pods();
+    StableClusterSnapshot added = snapshot(context, before.clusterKey(), members);
+    return Optional.of(before.copiedFrom(List.of(), added).copiedFrom(members, added));
   }
 
   /**
