@@ -224,6 +224,15 @@ class ServerStartScriptTest {
   }
 
   @Test
+  void onlyMemberWaitsTooBecauseItsServerWouldServeAloneWithoutARecord() throws Exception {
+    loseDataFile();
+    Files.writeString(directory.resolve(StartupFiles.MEMBERS), "demo-0-1.demo/1\n");
+
+    assertThat(start("exit 5").waitFor()).as("reports").isZero();
+    assertThat(start("exit 5").waitFor()).as("waits").isEqualTo(9);
+  }
+
+  @Test
   void podThatTheOperatorKnowsToBeEmptyWaitsWithoutAReport() throws Exception {
     loseDataFile();
     Path refill = Files.writeString(directory.resolve(".refill"), ObservedRefill.EMPTIED);

@@ -200,8 +200,9 @@ public final class SimulatedAerospike implements StoreChange.Listener {
             .filter(server -> server.isOpen() && !server.isCutOff() && mesh.resolvesNames())
             .count();
     int required = StartupFiles.number(configMap, StartupFiles.REQUIRED_MEMBERS).orElse(1);
+    int others = members.size() - 1;
     return reached
-        >= (isMember(pod, configMap) ? Math.min(required, members.size() - 1) : required);
+        >= (isMember(pod, configMap) && others > 0 ? Math.min(required, others) : required);
   }
 
   /** Returns a file or device that the start script requires and does not find. */

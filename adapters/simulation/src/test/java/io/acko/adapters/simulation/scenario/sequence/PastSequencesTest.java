@@ -23,6 +23,9 @@ class PastSequencesTest {
         // The enumeration found these.
         "1 pod, then empty the volume of 0",
         "1 pod, then add a pod, meanwhile crash 0",
+        "1 pod, then add two pods, meanwhile lose the volume of 0+1+2",
+        "2 pods, then stop 1, then delete the StatefulSet, then empty the volume of 0",
+        "2 pods, then stop 1, then stop the operator, then empty the volume of 0",
         "2 pods, then stop 1, then stop 0, then remove a pod",
         "3 pods, then remove a pod, meanwhile stop 1, then add a pod",
         "3 pods, then remove a pod, meanwhile remove a pod, meanwhile empty the volume of 1",
