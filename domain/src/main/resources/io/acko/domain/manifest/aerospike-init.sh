@@ -50,7 +50,7 @@ reaches_cluster() {
   if [ -n "$is_listed" ]; then
     # If the operator calculates no minimum, an emptied pod only reports its loss.
     [[ $mode == emptied && -s /configmap/__HAVE_DATA_KEY__ && $required == [1-9] ]] || return 0
-    # The only member reaches no one, so it waits until it has its disk back or is no longer listed.
+    # The only member has no one to reach. It waits until the pod is deleted or the list changes.
     if ((${#others[@]} > 0 && required > ${#others[@]})); then required=${#others[@]}; fi
   elif [[ $required != [1-9] ]]; then
     required=1

@@ -7,6 +7,7 @@ import io.acko.domain.Doc;
 import io.acko.domain.FullText;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.facts.MinClusterSize;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ClusterSpec;
@@ -108,6 +109,40 @@ class MissingDataFilesTest {
   }
 
   @Test
+  void podThatServedAloneWaitsBecauseTheOtherPodHasOlderCopies() {
+    ObservedCluster observed = servedAlone().observed();
+
+    assertThat(observed.configMapEntry(0, StartupFiles.MEMBERS).orElseThrow().lines()).hasSize(1);
+    assertThat(observed.configMapEntry(0, StartupFiles.REQUIRED_MEMBERS)).contains("1");
+  }
+
+  @Test
+  void onlyPodOfAClusterReportsAnEmptiedDiskButDoesNotWait() {
+    TestCluster single = TestCluster.stable(Clusters.persistent(1), 1).withPvcs();
+    String withDefaultFactor =
+        "{aerospikeConfig: {namespaces: [{name: test, storage-engine: {type: device, filesize: 4294967296, file: %stest.dat}}]}}";
+    single
+        .withSpec(PersistentClusters.edited(single.spec(), withDefaultFactor.formatted(DATA)))
+        .reconcile();
+
+    assertThat(MinClusterSize.of(single.safety()).required()).isPresent();
+    assertThat(single.observed().configMapEntry(0, StartupFiles.MEMBERS_HAVE_DATA)).isPresent();
+    assertThat(single.observed().configMapEntry(0, StartupFiles.REQUIRED_MEMBERS)).isEmpty();
+  }
+
+  @Test
+  void podWithTheOlderCopiesIsNamedIfItsDiskIsEmptyToo() {
+    TestCluster pair = servedAlone();
+
+    PersistentClusters.loseVolume(pair.without("demo-0-0"), "demo-0-0");
+    pair.pod("demo-0-1").reportMissingData().server(ServerContainerState.RUNNING).unreachable();
+    pair.reconcile();
+
+    assertThat(pair.status().problem(Reason.CLUSTER_INCOMPLETE).orElseThrow().message())
+        .contains("data file", "demo-0-1");
+  }
+
+  @Test
   void configMapListsThePaths() {
     cluster.reconcile();
 
@@ -158,6 +193,15 @@ class MissingDataFilesTest {
         .as(change)
         .map(path -> path.replace(DATA, ""))
         .isEqualTo(expected == null ? List.of() : List.of(expected.split(" ", -1)));
+  }
+
+  /** Returns a cluster of two pods that has recovered without the second one. */
+  private static TestCluster servedAlone() {
+    TestCluster pair = PersistentClusters.stable(2, 2);
+    pair.pod("demo-0-1").server(ServerContainerState.ABSENT).unreachable();
+    pair.reporting("statistics/cluster_key", "A1").reporting("statistics/cluster_size", "1");
+    pair.reporting("namespace/test/effective_replication_factor", "1").reconcile();
+    return pair;
   }
 
   private void waitWithoutData(String pod) {

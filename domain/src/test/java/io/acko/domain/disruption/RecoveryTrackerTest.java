@@ -123,6 +123,15 @@ class RecoveryTrackerTest {
   }
 
   @Test
+  void firstMembersAfterTheLossOfEveryVolumeAreRecordedOnlyIfAllHaveResponded() {
+    TestCluster cluster = stable(3, 2);
+    pods("0 1 2").forEach(pod -> replaceWithEmptyPod(cluster, pod));
+    cluster.joined("A1").reporting(MIGRATIONS, "7").pod("demo-0-1").unreachable();
+
+    assertThat(holdersOf(cluster)).isEqualTo(pods("0 1 2"));
+  }
+
+  @Test
   void emptiedPodThatIsStillAwayDoesNotMakeTheOthersSources() {
     TestCluster cluster = stable(3, 2).withSpec(spec(4, 2)).without("demo-0-2");
     loseVolume(cluster, "demo-0-2");

@@ -160,9 +160,10 @@ public record RequiredMembers(List<String> pods, int count) {
 
   /** Returns the pods that have not found their data, and wait for the other pods. */
   public List<String> withoutData(SafetyContext context) {
-    return RecordHolders.latest(context).stream()
-        .flatMap(
-            holders -> MissingDataFiles.waiting(holders.snapshot(), context.observed()).stream())
+    // A pod with older copies can be required too, and only the last stable cluster lists it.
+    return HolderFiles.history(context)
+        .flatMap(snapshot -> MissingDataFiles.waiting(snapshot, context.observed()).stream())
+        .distinct()
         .filter(pods::contains)
         .toList();
   }

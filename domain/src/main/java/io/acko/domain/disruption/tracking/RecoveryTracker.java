@@ -29,8 +29,8 @@ final class RecoveryTracker {
   private RecoveryTracker() {}
 
   /**
-   * If the cluster has recovered, records its members as the new holders. Otherwise adds the pods
-   * that have joined to the known holders.
+   * If the cluster has recovered, or no holder is left, records its members as the new holders.
+   * Otherwise adds the pods that have joined to the known holders.
    */
   static DisruptionState track(DisruptionState state, SafetyContext context) {
     Optional<RecordHolders> holders = RecordHolders.latest(context);
@@ -58,14 +58,15 @@ final class RecoveryTracker {
   }
 
   /**
-   * Returns the members of the first cluster that forms after every stored copy was lost. No holder
-   * is left that they could join, but clients already write to them. One of them may have served
-   * alone at first, so they all count as sources until their migrations end.
+   * Returns the members of the first cluster that forms after every holder has lost its records. No
+   * holder is left that they could join, but clients already write to them. One of them may have
+   * served alone at first, so they all count as sources until their migrations end.
    */
   private static Optional<StableClusterSnapshot> afterTotalLoss(
       RecordHolders holders, List<FormedCluster> clusters) {
     SafetyContext context = holders.context();
     if (clusters.size() != 1
+        || !clusters.getFirst().isFullyObserved()
         || holders.protectedReplicas().isEmpty()
         || RequiredMembers.of(context).isPresent()) {
       return Optional.empty();

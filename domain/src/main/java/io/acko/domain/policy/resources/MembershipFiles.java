@@ -13,6 +13,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.storage.ReplicatedStorage;
 import io.acko.domain.status.DisruptionState;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -54,13 +55,24 @@ final class MembershipFiles {
               && ServerConfig.minClusterSize(context.spec()).isEmpty();
       return withoutRequirement(rack).overlaidBy(isDefault ? JsonObject.EMPTY : size);
     }
-    return size.overlaidBy(requirement(minimum.required().get()))
-        .overlaidBy(
-            requiredPaths(
-                rack,
-                RecordHolders.latest(context.safety())
-                    .map(RecordHolders::protectedNamespaces)
-                    .orElse(List.of())));
+    RequiredMembers required = minimum.required().get();
+    Optional<RecordHolders> holders = RecordHolders.latest(context.safety());
+    JsonObject entries =
+        size.overlaidBy(requirement(required))
+            .overlaidBy(
+                requiredPaths(
+                    rack, holders.map(RecordHolders::protectedNamespaces).orElse(List.of())));
+    // No other pod has copies that an empty server could replace, so the pod need not wait.
+    return holders.isPresent() && isOnlyPod(required)
+        ? entries.without(StartupFiles.REQUIRED_MEMBERS)
+        : entries;
+  }
+
+  /** Returns whether one pod has the records, and no other pod exists or will be added. */
+  private boolean isOnlyPod(RequiredMembers required) {
+    return required.pods().size() == 1
+        && required.pods().equals(context.safety().topology().pods())
+        && required.pods().equals(context.names().pods(context.spec()));
   }
 
   private JsonObject requirement(RequiredMembers required) {
