@@ -169,6 +169,8 @@ class ReconcilerPropertiesTest {
         case WriteStep.SendInfoCommands one ->
             one.nodes()
                 .forEach(node -> one.commands().forEach(command -> send(node.pod(), command)));
+        case WriteStep.RecordSettings one when isUnready(one.pod()) ->
+            recordForUnreadyPod(one, readBack);
         case WriteStep.RecordSettings one -> {
           assertThat(readBack)
               .as("pods that reported the new value, of %s", pods)
@@ -181,11 +183,31 @@ class ReconcilerPropertiesTest {
       }
     }
 
+    /**
+     * An unready pod cannot report a value. It gets the value for its next start once the running
+     * servers have accepted it, but it must not count as up to date.
+     */
+    private void recordForUnreadyPod(WriteStep.RecordSettings step, List<String> readBack) {
+      assertThat(readBack)
+          .as("pods that reported the new value, of %s", pods)
+          .containsAll(
+              pods.stream().filter(pod -> pod.health() == Health.READY).map(Pod::name).toList())
+          .anyMatch(pod -> !isUnready(pod));
+      assertThat(step.configHash())
+          .as("the hash recorded on the unready pod %s, of %s", step.pod(), pods)
+          .isEqualTo(cluster.observed().pod(step.pod()).orElseThrow().revision().configHash());
+      cluster.pod(step.pod()).marked(step.configHash(), step.settings());
+    }
+
+    private boolean isUnready(String name) {
+      return pods.stream()
+          .anyMatch(pod -> pod.name().equals(name) && pod.health() == Health.UNREADY);
+    }
+
     private void disrupt(String name, Event how) {
       seen.add(how);
       disrupted.add(name);
-      if (pods.stream()
-          .anyMatch(pod -> pod.name().equals(name) && pod.health() != Health.UNREADY)) {
+      if (!isUnready(name)) {
         assertThat(pods)
             .as("pods when %s is disrupted", name)
             .allMatch(pod -> pod.name().equals(name) || pod.health() == Health.READY);
