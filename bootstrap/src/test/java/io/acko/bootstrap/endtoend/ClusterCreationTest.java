@@ -14,6 +14,7 @@ import io.acko.domain.ExternalTestFiles;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -62,6 +63,7 @@ class ClusterCreationTest {
           .filteredOn(entry -> !entry.isWrite() && !entry.dryRun())
           .describedAs("reads after API discovery and the informers' initial lists")
           .filteredOn(entry -> !entry.verb().equals("watch") && !explainsPendingPod(entry))
+          .filteredOn(entry -> !looksForCiliumCrd(entry))
           // For the zones of the pods, and for a second PDB, which is repeated after 30 seconds.
           .extracting(entry -> entry.verb() + " " + entry.resource())
           .containsOnlyOnce("list nodes")
@@ -79,6 +81,13 @@ class ClusterCreationTest {
     return (entry.verb().equals("list") && entry.resource().equals("events"))
         || (entry.verb().equals("get")
             && (entry.resource().equals("pods") || entry.resource().equals("nodes")));
+  }
+
+  /** While this optional CRD is missing, the operator asks for it every 20 seconds of real time. */
+  private static boolean looksForCiliumCrd(AuditEntry entry) {
+    return entry.verb().equals("list")
+        && entry.resource().equals("ciliumnetworkpolicies")
+        && entry.responseCode() == HttpURLConnection.HTTP_NOT_FOUND;
   }
 
   private static void matchesAckoLayout(OperatorFixture rig) {

@@ -52,12 +52,20 @@ class StatusPageEndToEndTest {
         assertThat(page(http, following)).contains("This replica is not the leader");
 
         IdleAssertions.assertNoWrites(rig);
-        AuditLog.Mark mark = rig.controlPlane.auditLog().mark();
-        for (int i = 0; i < LOOKS; i++) {
-          page(http, leading);
-          page(http, following);
-        }
-        assertThat(rig.requests(mark)).as("API requests during 100 page loads").isEmpty();
+        // Each operator checks its caches and looks for optional CRDs every 20 seconds of real
+        // time. Those requests can fall into one round, but a request of the page is in every
+        // round.
+        await("100 page loads without an API request")
+            .atMost(OperatorFixture.TIMEOUT)
+            .untilAsserted(
+                () -> {
+                  AuditLog.Mark mark = rig.controlPlane.auditLog().mark();
+                  for (int i = 0; i < LOOKS; i++) {
+                    page(http, leading);
+                    page(http, following);
+                  }
+                  assertThat(rig.requests(mark)).isEmpty();
+                });
       } finally {
         follower.close();
       }
