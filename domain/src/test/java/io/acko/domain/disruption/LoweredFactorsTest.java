@@ -110,6 +110,57 @@ class LoweredFactorsTest {
   }
 
   @Test
+  void allPodsAreRequiredUntilAFactorThatWasRaisedFromOneHasItsReplicas() {
+    TestCluster cluster = raisedFromOne();
+    assertThat(minimum(cluster)).isEqualTo(4);
+
+    recovered(cluster, "A1");
+
+    assertThat(minimum(cluster)).isEqualTo(3);
+  }
+
+  @Test
+  void factorThatWasRaisedFromOneStillCountsWhenNoServerReportsIt() {
+    TestCluster cluster = raisedFromOne();
+
+    cluster.podNames().forEach(cluster::without);
+
+    assertThat(minimum(cluster)).isEqualTo(4);
+  }
+
+  @Test
+  void serverThatCannotJoinDoesNotEndTheProtectionOfARaisedFactor() {
+    TestCluster cluster = raisedFromOne();
+
+    cluster
+        .pod("demo-0-3")
+        .responses()
+        .set(FACTOR, "1")
+        .set("namespace/test/effective_replication_factor", "0");
+
+    assertThat(minimum(cluster)).isEqualTo(4);
+  }
+
+  @Test
+  void factorOfOneGetsNoMinimumUntilTheServersHaveAHigherOne() {
+    TestCluster cluster = stable(4, 1).withSpec(spec(4, 2));
+    assertThat(minimum(cluster)).as("only in the ConfigMap").isEqualTo(1);
+
+    cluster = stable(4, 1).withUnappliedSpec(spec(4, 2));
+    cluster.podNames().forEach(cluster::without);
+    assertThat(minimum(cluster)).as("only in the spec, and all stopped").isEqualTo(1);
+  }
+
+  @Test
+  void minimumEndsAsSoonAsOneMemberHasTheFactorOne() {
+    TestCluster cluster = stable(4, 2);
+
+    cluster.pod("demo-0-0").responses().set(FACTOR, "1");
+
+    assertThat(minimum(cluster)).isEqualTo(1);
+  }
+
+  @Test
   void editThatReducesRoomWaitsWhileALowerFactorIsPostponed() {
     TestCluster cluster = stable(3, 2).without("demo-0-2");
     migrating(cluster, "A1");
@@ -143,6 +194,13 @@ class LoweredFactorsTest {
     pods(away).forEach(cluster::without);
     migrating(cluster, "A1");
     return cluster.reporting(FACTOR, "2").withHistoryUpdated();
+  }
+
+  /** Returns a cluster of four pods that is creating the second replica of its records. */
+  private static TestCluster raisedFromOne() {
+    TestCluster cluster = stable(4, 1).withSpec(spec(4, 2)).withCopies(2);
+    migrating(cluster, "A1");
+    return cluster;
   }
 
   private static int minimum(TestCluster cluster) {

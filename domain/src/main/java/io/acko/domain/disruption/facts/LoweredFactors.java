@@ -52,7 +52,7 @@ public final class LoweredFactors {
    * Returns the factor of each server that has partitions. Any other server drops no replicas. It
    * may have started with an outdated factor, with which it cannot join.
    */
-  private static Stream<Integer> configured(ObservedCluster observed, String namespace) {
+  static Stream<Integer> configured(ObservedCluster observed, String namespace) {
     return observed.pods().stream()
         .flatMap(
             pod ->

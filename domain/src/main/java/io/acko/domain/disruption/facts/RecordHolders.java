@@ -13,6 +13,7 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.state.storage.NamespaceStorage;
@@ -187,7 +188,8 @@ public final class RecordHolders {
    * protects; empty if it protects none. A cache is not protected. Nor is a namespace with
    * replication factor 1, because every restart would stop the cluster. A node that runs alone has
    * one replica whatever the factor is, so the higher factor of the desired and the applied spec
-   * then decides.
+   * then decides. A namespace whose factor is {@link #isBeingReplicated being raised from 1} is
+   * already protected, although it still counts with one replica.
    */
   public Optional<Integer> protectedReplicas() {
     return protectedNamespaces().stream().map(this::replicas).min(Integer::compare);
@@ -205,10 +207,32 @@ public final class RecordHolders {
             .toList();
     return storedReplicas().entrySet().stream()
         .filter(
-            namespace -> namespace.getValue() > 1 || replicatedBySpec.contains(namespace.getKey()))
+            namespace ->
+                namespace.getValue() > 1
+                    || replicatedBySpec.contains(namespace.getKey())
+                    || isBeingReplicated(namespace.getKey()))
         .map(Map.Entry::getKey)
         .filter(name -> !context.observed().resource().lifecycle().cacheNamespaces().contains(name))
         .toList();
+  }
+
+  /**
+   * Returns whether all servers that have partitions are set to keep several replicas. While no
+   * server has partitions, the ConfigMaps show the factor with which the servers start. The spec
+   * does not decide, because a higher factor can wait a long time for room or for an absent pod.
+   */
+  private boolean isBeingReplicated(String namespace) {
+    Stream<Integer> inConfigMaps =
+        context
+            .observed()
+            .objects(ObjectKind.CONFIG_MAP)
+            .map(configMap -> ReplicationFactors.inFile(configMap.body().map("data")))
+            .flatMap(factors -> Stream.ofNullable(factors.byNamespace().get(namespace)));
+    return LoweredFactors.configured(context.observed(), namespace)
+        .min(Integer::compare)
+        .or(() -> inConfigMaps.min(Integer::compare))
+        .filter(factor -> factor > 1)
+        .isPresent();
   }
 
   /** Like the method of the same name for known holders. Without a history, the answer is yes. */

@@ -4,6 +4,7 @@ import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.aerospike.conf.ConfBlock;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.data.PartitionTable;
 import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.ServerStartParameters;
@@ -70,6 +71,9 @@ public final class HolderTracker implements Oracle, MeshListener {
 
   /** Whether a server is filling other storage. If that is memory, it is not among the joiners. */
   private boolean movesToOtherStorage;
+
+  /** The persistent namespaces that had the replication factor 1 when the holders were recorded. */
+  private List<String> unreplicated = List.of();
 
   private Holders holders = Holders.NONE;
   private MinimumPolicy policy = MinimumPolicy.NONE;
@@ -281,8 +285,10 @@ public final class HolderTracker implements Oracle, MeshListener {
         holders.areCoveredBy(present)
             || holders.absentFrom(present).stream().noneMatch(servers::containsKey);
     trackRejoins(running, present);
+    trackRaisedFactors(running);
     if (isStable(running) && (complete || hasDesiredSize(running))) {
       setHolders(new Holders(present, replicas(running.getFirst())));
+      unreplicated = withFactorOne(running.getFirst());
     }
 
     // A server refuses a min-cluster-size above its current cluster size, so the operator cannot
@@ -296,6 +302,29 @@ public final class HolderTracker implements Oracle, MeshListener {
       earlier.clear();
     }
     checks.forEach(Runnable::run);
+  }
+
+  /**
+   * A namespace must be protected as soon as the servers have a factor above 1. Its records still
+   * have one replica until the migrations have ended.
+   */
+  private void trackRaisedFactors(List<Server> running) {
+    List<String> remaining =
+        running.stream().map(HolderTracker::withFactorOne).flatMap(List::stream).toList();
+    if (running.isEmpty() || remaining.containsAll(unreplicated)) {
+      return;
+    }
+    unreplicated = unreplicated.stream().filter(remaining::contains).toList();
+    earlier.add(holders);
+    holders = new Holders(holders.volumes(), 1);
+    markChange();
+  }
+
+  private static List<String> withFactorOne(Server server) {
+    return persistentNamespaces(server)
+        .map(ConfBlock::name)
+        .filter(name -> server.setting(name, "replication-factor") == 1)
+        .toList();
   }
 
   /** A server that returns to a cluster that has recovered without it is a new member. */
@@ -377,14 +406,36 @@ public final class HolderTracker implements Oracle, MeshListener {
                     ExpectedState.document(cluster).integer("size").orElse(0) == running.size());
   }
 
-  /** Returns the smallest number of replicas above 1 among the persistent namespaces, or else 1. */
+  /**
+   * Returns the smallest number of replicas among the persistent namespaces with a factor above 1,
+   * or else 1.
+   */
   private static int replicas(Server server) {
     return persistentNamespaces(server)
-        .mapToInt(namespace -> (int) server.setting(namespace.name(), "replication-factor"))
-        .map(factor -> Math.min(factor, server.clusterView().size()))
-        .filter(replicas -> replicas > 1)
+        .map(ConfBlock::name)
+        .filter(name -> server.setting(name, "replication-factor") > 1)
+        .mapToInt(name -> replicas(server, name))
         .min()
         .orElse(1);
+  }
+
+  /** A lower factor counts at once. A higher one creates no replica before the next rebalance. */
+  private static int replicas(Server server, String namespace) {
+    int factor = (int) server.setting(namespace, "replication-factor");
+    int inTable =
+        server
+            .nodeNamespace(namespace)
+            .map(NodeNamespace::partitionTable)
+            .map(PartitionTable::replicas)
+            .orElse(server.clusterView().size());
+    return Math.min(factor, inTable);
+  }
+
+  /**
+   * Returns whether no server was set to keep a second replica, or only one pod had the records.
+   */
+  boolean isUnreplicated(String namespace) {
+    return unreplicated.contains(namespace) || holders.volumes().size() <= 1;
   }
 
   /** Returns the first PVC on which the server stores records. */

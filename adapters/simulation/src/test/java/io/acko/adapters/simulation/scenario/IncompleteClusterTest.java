@@ -323,6 +323,25 @@ class IncompleteClusterTest {
     assertRecoversUnharmed();
   }
 
+  @ParameterizedTest(name = "{0} pods stop")
+  @ValueSource(ints = {1, 2, 3})
+  void podsStopWhileTheFactorIsRaisedFromOne(int count) {
+    cluster.spec().replicationFactor(1).dynamicConfig(true);
+    start(3);
+    cluster.edit(spec -> spec.replicationFactor(2));
+    cluster.await(() -> servers().stream().noneMatch(server -> server.isStableMemberOf(3)));
+    cluster.advance(Duration.ofSeconds(10));
+    assertThat(servers()).as("migrations").noneMatch(server -> server.isStableMemberOf(3));
+
+    stop(Stream.of(FIRST, SECOND, THIRD).limit(count).toArray(String[]::new));
+    cluster.advance(A_WHILE);
+    delayed.removeAll(List.of(SECOND, THIRD));
+
+    assertRefusesService();
+    assertRecoversUnharmed();
+    assertThat(servers()).allMatch(server -> server.minClusterSize() == 2);
+  }
+
   @Test
   void newPodsDoNotMakeUpTheMinimum() {
     start(3);

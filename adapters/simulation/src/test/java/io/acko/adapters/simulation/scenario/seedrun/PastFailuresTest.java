@@ -102,6 +102,7 @@ class PastFailuresTest {
     "all pods start with a ConfigMap that a user has damaged, chaos, 4200482",
     "the cluster is created again during a move to another rack, swarm, 4200805",
     "a pod of a removed rack is restarted while it joins, reverts, 4300067",
+    "the factor is raised from 1 while pods fail, swarm, 4300946",
     "a restart repeats an eviction from before the run, swarm, 4300004",
     "an outdated pod returns after two others have failed, short, 3010194",
     "the first pod of a recreated cluster serves alone, short, 3010054",
