@@ -2,6 +2,7 @@ package io.acko.bootstrap.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.testkit.controlplane.AuditEntry;
 import io.acko.adapters.testkit.controlplane.AuditLog;
@@ -194,10 +195,17 @@ class ChartEndToEndTest {
             .endMetadata()
             .withSpec(template.getSpec())
             .build();
+    Pod unrestricted = new PodBuilder(pod).build();
+    unrestricted.getSpec().getContainers().getFirst().setSecurityContext(null);
+
+    // The admission plugin reads the label from a cache, so only a denial shows that it applies.
+    await("the denial of an unrestricted pod")
+        .atMost(OperatorFixture.TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThatCode(() -> rig.client.resource(unrestricted).dryRun().create())
+                    .hasMessageContaining("PodSecurity"));
     assertThatCode(() -> rig.client.resource(pod).dryRun().create()).doesNotThrowAnyException();
-    pod.getSpec().getContainers().getFirst().setSecurityContext(null);
-    assertThatCode(() -> rig.client.resource(pod).dryRun().create())
-        .hasMessageContaining("PodSecurity");
   }
 
   private static List<HasMetadata> objects(KubernetesClient client, String text) {

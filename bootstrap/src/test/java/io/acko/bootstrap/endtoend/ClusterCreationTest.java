@@ -38,7 +38,6 @@ class ClusterCreationTest {
     try (OperatorFixture rig =
         OperatorFixture.withDefaultDelays(controlPlane, _ -> new ServerBehaviour.Normal())) {
       rig.awaitLeader();
-      Thread.sleep(2000); // the lists at the start are over
       AuditLog.Mark begin = controlPlane.auditLog().mark();
       rig.apply(Path.of("samples/memory-3.yaml"));
       rig.awaitPhase("memory-3", "Completed");

@@ -28,6 +28,8 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition;
+import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
+import io.fabric8.kubernetes.api.model.coordination.v1.LeaseSpec;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.MixedOperation;
@@ -192,15 +194,25 @@ final class OperatorFixture implements AutoCloseable {
     operator = Optional.empty();
   }
 
-  /** Waits until an operator holds the Lease. */
+  /**
+   * Waits until an operator has renewed the Lease. A holder alone proves nothing, because an
+   * operator that was stopped while it created the Lease has not released it.
+   */
   void awaitLeader() {
     await("a leader")
         .atMost(TIMEOUT)
         .until(
             () ->
                 client.leases().inNamespace(namespace.name()).list().getItems().stream()
-                    .map(lease -> lease.getSpec().getHolderIdentity())
-                    .anyMatch(holder -> holder != null && !holder.isEmpty()));
+                    .map(Lease::getSpec)
+                    .anyMatch(OperatorFixture::wasRenewed));
+  }
+
+  private static boolean wasRenewed(LeaseSpec lease) {
+    String holder = lease.getHolderIdentity();
+    return holder != null
+        && !holder.isEmpty()
+        && lease.getRenewTime().isAfter(lease.getAcquireTime());
   }
 
   /**
