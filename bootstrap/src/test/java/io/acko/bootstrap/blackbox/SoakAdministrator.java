@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.ExecWatch;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,12 +34,14 @@ final class SoakAdministrator {
   /**
    * PID 1 ignores a SIGKILL from its own container. But PID 1 is the start script, and the server
    * is its child. The script ends with the server's exit code.
+   *
+   * <p>The command prints the server's path first, because it can end together with the server.
    */
   private static final String KILL_SERVER =
       """
       for process in /proc/[0-9]*; do
         read -r -d '' program < "$process/cmdline" || continue
-        if [[ $program == */asd ]]; then kill -KILL "${process#/proc/}"; fi
+        if [[ $program == */asd ]]; then echo "$program"; kill -KILL "${process#/proc/}"; fi
       done
       """;
 
@@ -82,11 +85,13 @@ final class SoakAdministrator {
     String name = pod.getMetadata().getName();
     int restartsBefore = server(pod).getRestartCount();
     stalls.serverStopped(Instant.now());
+    ByteArrayOutputStream signalled = new ByteArrayOutputStream();
     // The command ends together with the container, so its own exit code proves nothing.
     try (ExecWatch _ =
         cluster
             .pod(name)
             .inContainer(SERVER_CONTAINER)
+            .writingOutput(signalled)
             .writingError(OutputStream.nullOutputStream())
             .exec("bash", "-c", KILL_SERVER)) {
       ContainerStatus restarted =
@@ -94,7 +99,11 @@ final class SoakAdministrator {
               .until(
                   () -> server(samePod(pod)), server -> server.getRestartCount() > restartsBefore);
       ContainerStateTerminated end = restarted.getLastState().getTerminated();
-      if (end == null || end.getExitCode() != EXIT_CODE_AFTER_SIGKILL) {
+      // If the kubelet's garbage collection removes the killed container while its replacement
+      // starts, the exit code is lost. Then only the command's output shows that it hit the server.
+      boolean killed =
+          end == null ? signalled.size() > 0 : end.getExitCode() == EXIT_CODE_AFTER_SIGKILL;
+      if (!killed) {
         throw new IllegalStateException("The server of " + name + " was not killed: " + restarted);
       }
     }
