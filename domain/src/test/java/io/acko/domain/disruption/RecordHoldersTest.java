@@ -208,6 +208,17 @@ class RecordHoldersTest {
     assertThat(couldHoldAllCopies(cluster, "2")).isTrue();
   }
 
+  @Test
+  void raisedFactorDoesNotRestoreTheRecordsOfAnAbsentPod() {
+    TestCluster cluster = stable(3, 1).without("demo-0-2");
+    loseVolume(cluster, "demo-0-2");
+    recovered(cluster, "A1");
+
+    migrating(cluster.withSpec(spec(3, 2)).withCopies(2), "A2");
+
+    assertThat(couldHoldAllCopies(cluster, "2")).isTrue();
+  }
+
   @ParameterizedTest
   @CsvSource({"0,true", "1,false", "2,false", "1 2,true"})
   void growingSingleNodeIsTheSourceButGivesPartitionsAway(String ordinals, boolean expected) {

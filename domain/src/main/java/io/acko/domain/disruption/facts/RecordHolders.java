@@ -153,7 +153,14 @@ public final class RecordHolders {
 
   private boolean recovers(String namespace) {
     boolean ranAlone = context.lastStable().stream().anyMatch(stable -> stable.pods().size() == 1);
-    return ranAlone || replicas(namespace) >= protectedReplicas().orElse(2);
+    // No recovery restores records that had one replica, even if their factor has been raised.
+    int restored =
+        protectedNamespaces().stream()
+            .map(this::replicas)
+            .filter(count -> count > 1)
+            .min(Integer::compare)
+            .orElse(2);
+    return ranAlone || replicas(namespace) >= restored;
   }
 
   /** Returns the names of the holders, in alphabetical order. */
