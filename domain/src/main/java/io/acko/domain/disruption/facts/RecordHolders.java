@@ -20,6 +20,7 @@ import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.storage.ReplicatedStorage;
+import io.acko.domain.state.storage.StorageLocation;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.PossibleDataLoss;
@@ -168,16 +169,44 @@ public final class RecordHolders {
     return List.copyOf(snapshot.pods().keySet());
   }
 
-  /** Returns the number of replicas in each namespace that survives a restart on its PVCs. */
+  /**
+   * Returns the number of replicas in each namespace that survives a restart on its PVCs.
+   *
+   * <p>If the cluster has no such namespace yet, one that is being moved to PVCs counts from its
+   * first pod on. Beside another stored namespace it does not count. A pod that has lost only its
+   * memory would then not be {@link #intact}, although the cluster needs its other records.
+   */
   public SortedMap<String, Integer> storedReplicas() {
     SortedMap<String, Integer> stored = new TreeMap<>();
     if (!snapshot.storage().pvcs().isEmpty()) {
       stored.putAll(snapshot.storage().replicas());
-      stored
-          .keySet()
-          .removeAll(NonPersistentNamespaces.namespaces(appliedSpec(), context.observed().names()));
+      Set<String> notStored =
+          NonPersistentNamespaces.namespaces(appliedSpec(), context.observed().names());
+      if (notStored.containsAll(stored.keySet())) {
+        stored
+            .keySet()
+            .removeIf(name -> pods().stream().noneMatch(pod -> hasMovedToPvc(pod, name)));
+      } else {
+        stored.keySet().removeAll(notStored);
+      }
     }
     return stored;
+  }
+
+  /**
+   * Returns whether an unfinished change has moved this holder's records of a namespace to a PVC,
+   * for example from memory. The applied spec shows that only when all pods have been restarted.
+   */
+  private boolean hasMovedToPvc(String pod, String namespace) {
+    ObjectNames names = context.observed().names();
+    return HolderFiles.recorded(snapshot, pod, namespace)
+            .filter(file -> !file.isEmpty())
+            .isPresent()
+        && !NonPersistentNamespaces.causes(context.spec(), names).containsKey(namespace)
+        && NamespaceStorage.of(appliedSpec(), names)
+            .filter(storage -> storage.name().equals(namespace))
+            .flatMap(storage -> storage.files().stream())
+            .noneMatch(StorageLocation::isOnPvc);
   }
 
   /** Returns how many replicas each record of a namespace has; empty without a history. */
@@ -485,7 +514,8 @@ public final class RecordHolders {
    */
   private Reading<Boolean> findsOldFiles(String name, String namespace) {
     ObjectNames names = context.observed().names();
-    if (NonPersistentNamespaces.causes(appliedSpec(), names).containsKey(namespace)) {
+    if (NonPersistentNamespaces.causes(appliedSpec(), names).containsKey(namespace)
+        && !hasMovedToPvc(name, namespace)) {
       return new Reading.Known<>(false);
     }
     Optional<String> file = HolderFiles.recorded(snapshot, name, namespace);

@@ -13,6 +13,8 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.oracle.ProblemText;
+import io.acko.adapters.simulation.scenario.driver.FieldEdit;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ConditionType;
@@ -340,6 +342,25 @@ class IncompleteClusterTest {
     assertRefusesService();
     assertRecoversUnharmed();
     assertThat(servers()).allMatch(server -> server.minClusterSize() == 2);
+  }
+
+  @Test
+  void podOnItsPvcStopsWhileTheNextPodMovesFromMemory() {
+    JsonObject onPvcs = cluster.spec().pvcs(true).size(3).build();
+    JsonObject memory = JsonObject.of("type", "memory").with("data-size", JsonValue.of(1L << 30));
+    FieldEdit inMemory = new FieldEdit("aerospikeConfig.namespaces[0].storage-engine", memory);
+    cluster.spec().override(FieldEdit.applyAll(List.of(inMemory), onPvcs));
+    start(3);
+    List<String> before = cluster.podUids();
+    cluster.edit(spec -> spec.override(onPvcs));
+    cluster.await(
+        () -> cluster.podUids().stream().filter(before::contains).count() == 1 && serving() == 3);
+    cluster.advance(Duration.ofSeconds(10));
+
+    stop(THIRD);
+
+    assertRefusesService();
+    assertRecoversUnharmed();
   }
 
   @Test
