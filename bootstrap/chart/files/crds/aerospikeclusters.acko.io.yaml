@@ -6171,6 +6171,14 @@ spec:
                             items:
                               type: "string"
                             type: "array"
+                          namespaceSources:
+                            additionalProperties:
+                              items:
+                                type: "string"
+                              type: "array"
+                            description: "Pods that are sources for only one Aerospike\
+                              \ namespace, by its name."
+                            type: "object"
                           nodes:
                             additionalProperties:
                               type: "string"
@@ -6324,6 +6332,14 @@ spec:
                             items:
                               type: "string"
                             type: "array"
+                          namespaceSources:
+                            additionalProperties:
+                              items:
+                                type: "string"
+                              type: "array"
+                            description: "Pods that are sources for only one Aerospike\
+                              \ namespace, by its name."
+                            type: "object"
                           nodes:
                             additionalProperties:
                               type: "string"

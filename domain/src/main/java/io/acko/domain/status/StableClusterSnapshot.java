@@ -94,7 +94,8 @@ public record StableClusterSnapshot(
             storage.replicas(),
             union(joined.storage.containers(), storage.containers()),
             union(joined.storage.pvcs(), storage.pvcs()),
-            union(joined.storage.dataFiles(), storage.dataFiles())),
+            union(joined.storage.dataFiles(), storage.dataFiles()),
+            union(storage.namespaceSources(), joined.storage.namespaceSources())),
         sources,
         stops);
   }

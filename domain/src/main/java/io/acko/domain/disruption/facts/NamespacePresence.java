@@ -90,6 +90,11 @@ public final class NamespacePresence {
     return pods.flatMap(pod -> context.pod(pod).stream()).map(ObservedPod::runningHash).toList();
   }
 
+  /** Returns whether the pod reports that it has the namespace. */
+  public static boolean has(ObservedCluster observed, String pod, String name) {
+    return of(observed, pod).filter(names -> names.contains(name)).isPresent();
+  }
+
   private static boolean lacks(ObservedCluster observed, String pod, String name) {
     return of(observed, pod).filter(names -> !names.contains(name)).isPresent();
   }

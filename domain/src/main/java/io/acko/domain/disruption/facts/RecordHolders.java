@@ -20,14 +20,15 @@ import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.storage.ReplicatedStorage;
-import io.acko.domain.state.storage.StorageLocation;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.Refill;
 import io.acko.domain.status.StableClusterSnapshot;
+import io.acko.domain.status.StorageSnapshot;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +54,8 @@ import java.util.stream.Stream;
  *   <li><b>Follow.</b> Until the cluster is stable again, {@code RecoveryTracker} adds each pod
  *       that joins. If the running pods have copied all records of an absent pod, the cluster has
  *       <i>recovered</i>, and that pod is no longer a holder. A lowered replication factor counts
- *       at once ({@link LoweredFactors}).
+ *       at once ({@link LoweredFactors}). So does a namespace that a rolling restart adds or gives
+ *       new storage ({@code NamespaceRecoveryTracker}).
  *   <li><b>Compare.</b> The present pods and PVCs show which holders {@link #hasStopped have
  *       stopped}, and which still have their data files ({@link #intact}).
  *   <li><b>Count.</b> The operator does not know which pods share a record. With R replicas, it
@@ -80,6 +82,10 @@ import java.util.stream.Stream;
 public final class RecordHolders {
   private final SafetyContext context;
   private final StableClusterSnapshot snapshot;
+
+  // Each of these answers parses the server configuration, and one check asks for it many times.
+  private final Map<String, Boolean> storedByNamespace = new TreeMap<>();
+  private final Map<String, Reading<Boolean>> oldFilesByKey = new TreeMap<>();
 
   private RecordHolders(SafetyContext context, StableClusterSnapshot recorded) {
     this.context = context;
@@ -169,44 +175,45 @@ public final class RecordHolders {
     return List.copyOf(snapshot.pods().keySet());
   }
 
-  /**
-   * Returns the number of replicas in each namespace that survives a restart on its PVCs.
-   *
-   * <p>If the cluster has no such namespace yet, one that is being moved to PVCs counts from its
-   * first pod on. Beside another stored namespace it does not count. A pod that has lost only its
-   * memory would then not be {@link #intact}, although the cluster needs its other records.
-   */
+  /** Returns the number of replicas in each namespace that survives a restart on its PVCs. */
   public SortedMap<String, Integer> storedReplicas() {
     SortedMap<String, Integer> stored = new TreeMap<>();
     if (!snapshot.storage().pvcs().isEmpty()) {
       stored.putAll(snapshot.storage().replicas());
-      Set<String> notStored =
-          NonPersistentNamespaces.namespaces(appliedSpec(), context.observed().names());
-      if (notStored.containsAll(stored.keySet())) {
-        stored
-            .keySet()
-            .removeIf(name -> pods().stream().noneMatch(pod -> hasMovedToPvc(pod, name)));
-      } else {
-        stored.keySet().removeAll(notStored);
-      }
+      stored.keySet().removeIf(name -> !isStored(name));
     }
     return stored;
   }
 
   /**
-   * Returns whether an unfinished change has moved this holder's records of a namespace to a PVC,
-   * for example from memory. The applied spec shows that only when all pods have been restarted.
+   * Returns whether some pods keep the records of a namespace in a restart. The applied spec shows
+   * a change only when all pods have been restarted. A namespace that a change puts on PVCs
+   * therefore counts as soon as one holder has its file there.
    */
-  private boolean hasMovedToPvc(String pod, String namespace) {
-    ObjectNames names = context.observed().names();
+  private boolean isStored(String namespace) {
+    return storedByNamespace.computeIfAbsent(namespace, this::computeIsStored);
+  }
+
+  private boolean computeIsStored(String namespace) {
+    return keepsRecordsOnRestart(appliedSpec(), namespace)
+        || (keepsRecordsOnRestart(context.spec(), namespace)
+            && (!losesRecordsOnRestart(appliedSpec(), namespace)
+                || pods().stream().anyMatch(pod -> hasFileOnPvc(pod, namespace))));
+  }
+
+  private boolean hasFileOnPvc(String pod, String namespace) {
     return HolderFiles.recorded(snapshot, pod, namespace)
-            .filter(file -> !file.isEmpty())
-            .isPresent()
-        && !NonPersistentNamespaces.causes(context.spec(), names).containsKey(namespace)
-        && NamespaceStorage.of(appliedSpec(), names)
-            .filter(storage -> storage.name().equals(namespace))
-            .flatMap(storage -> storage.files().stream())
-            .noneMatch(StorageLocation::isOnPvc);
+        .filter(file -> !file.isEmpty())
+        .isPresent();
+  }
+
+  private boolean keepsRecordsOnRestart(ClusterSpec spec, String namespace) {
+    return ServerConfig.namespaceNames(spec).contains(namespace)
+        && !losesRecordsOnRestart(spec, namespace);
+  }
+
+  private boolean losesRecordsOnRestart(ClusterSpec spec, String namespace) {
+    return NonPersistentNamespaces.causes(spec, context.observed().names()).containsKey(namespace);
   }
 
   /** Returns how many replicas each record of a namespace has; empty without a history. */
@@ -284,7 +291,13 @@ public final class RecordHolders {
   }
 
   private boolean mayHaveAllCopies(Collection<String> some, String namespace) {
-    return couldHoldAllCopies(some, replicas(namespace));
+    return !Collections.disjoint(some, snapshot.storage().sourcesOf(namespace))
+        || mayHaveAllCopies(some, replicas(namespace));
+  }
+
+  private boolean mayHaveAllCopies(Collection<String> some, int replicas) {
+    return some.stream().anyMatch(snapshot.sources()::contains)
+        || some.stream().filter(pod -> !wasLeftBehind(pod)).count() >= replicas;
   }
 
   /**
@@ -296,14 +309,55 @@ public final class RecordHolders {
    * cluster has recovered without it.
    */
   public boolean couldHoldAllCopies(Collection<String> some, int replicas) {
-    return some.stream().anyMatch(snapshot.sources()::contains)
-        || some.stream().filter(pod -> !wasLeftBehind(pod)).count() >= replicas;
+    return mayHaveAllCopies(some, replicas)
+        || snapshot.storage().namespaceSources().entrySet().stream()
+            .anyMatch(
+                sources ->
+                    !Collections.disjoint(some, sources.getValue()) && isStored(sources.getKey()));
   }
 
-  /** Returns the pods that the cluster has recovered without, if they still have their storage. */
-  Stream<String> withOlderCopies() {
+  /**
+   * Returns whether a cluster of these pods has every record that still exists in the protected
+   * namespaces.
+   */
+  public boolean haveRemainingRecords(Collection<String> members) {
+    return protectedNamespaces().stream()
+        .allMatch(name -> members.containsAll(intact(name)) || haveAllRecords(members, name));
+  }
+
+  /** Returns whether a cluster of these pods has a current copy of every record of a namespace. */
+  boolean haveAllRecords(Collection<String> members, String namespace) {
+    return !mayHaveAllCopies(without(members, namespace), namespace);
+  }
+
+  /** Returns whether the cluster must not serve without certain pods, because they are sources. */
+  boolean dependsOnSources() {
+    return !snapshot.sources().isEmpty()
+        || protectedNamespaces().stream().anyMatch(this::dependsOnSources);
+  }
+
+  private boolean dependsOnSources(String namespace) {
+    return !snapshot.storage().sourcesOf(namespace).isEmpty()
+        && mayServeWithoutSources(context.topology().pods(), namespace);
+  }
+
+  /**
+   * Returns whether one of these pods is not a source of the namespace, and may have that
+   * namespace. While only the first pod of a rolling restart has a new namespace, no other pod can
+   * overwrite its records.
+   */
+  public boolean mayServeWithoutSources(List<String> some, String namespace) {
+    List<String> serving = NamespacePresence.podsWithNamespace(context, some, namespace);
+    return !snapshot.storage().sourcesOf(namespace).containsAll(serving);
+  }
+
+  /**
+   * Returns the pods that the cluster has recovered without, if they still have their storage of a
+   * namespace.
+   */
+  Stream<String> withOlderCopies(String namespace) {
     return lastStable(context).stream()
-        .flatMap(stable -> stable.intact().stream())
+        .flatMap(stable -> stable.intact(namespace).stream())
         .filter(this::wasLeftBehind);
   }
 
@@ -320,13 +374,11 @@ public final class RecordHolders {
   public static List<String> departing(SafetyContext context, String namespace) {
     Optional<RecordHolders> holders = beforeDisruption(context, namespace);
     Set<String> pods = new TreeSet<>(context.operatorState().disruption().lostNodes().keySet());
-    if (holders.isEmpty()) {
-      pods.addAll(NamespacePresence.podsWithNamespace(context, context.targets(), namespace));
-    } else {
+    if (holders.isPresent()) {
       pods.removeIf(holders.get()::wasLeftBehind);
-      pods.addAll(context.targets());
       holders.get().pods().stream().filter(holders.get()::hasStopped).forEach(pods::add);
     }
+    pods.addAll(NamespacePresence.podsWithNamespace(context, context.targets(), namespace));
     return List.copyOf(pods);
   }
 
@@ -384,7 +436,7 @@ public final class RecordHolders {
   private boolean isBackWithRecords(String pod, String namespace) {
     return !context.targets().contains(pod)
         && context.isServing(pod)
-        && intact().contains(pod)
+        && intact(namespace).contains(pod)
         && findsOldFiles(pod, namespace).is(true);
   }
 
@@ -419,12 +471,34 @@ public final class RecordHolders {
   }
 
   /**
-   * Returns the holders that still have their stored records, whether or not their server runs.
-   * That includes a member that a scale-down has just removed, because its PVCs stay until the
-   * other nodes have copied its records.
+   * Returns the holders that still have their stored records of a namespace, whether or not their
+   * server runs. That includes a member that a scale-down has just removed, because its PVCs stay
+   * until the other nodes have copied its records.
+   */
+  public List<String> intact(String namespace) {
+    return pods().stream()
+        .filter(pod -> runsUnchanged(pod) || !(wasDiscarded(pod) || hasLostRecords(pod, namespace)))
+        .toList();
+  }
+
+  /**
+   * Returns the holders that are {@link #intact(String) intact} for at least one namespace that the
+   * cluster needs. A pod that has kept only its cache is not among them.
    */
   public List<String> intact() {
-    return pods().stream().filter(pod -> runsUnchanged(pod) || !hasLostRecords(pod)).toList();
+    List<String> needed = neededNamespaces();
+    return pods().stream().filter(pod -> runsUnchanged(pod) || keepsAny(pod, needed)).toList();
+  }
+
+  private boolean keepsAny(String pod, List<String> namespaces) {
+    return !wasDiscarded(pod)
+        && (namespaces.isEmpty()
+            || namespaces.stream().anyMatch(name -> !hasLostRecords(pod, name)));
+  }
+
+  private List<String> neededNamespaces() {
+    List<String> guarded = protectedNamespaces();
+    return guarded.isEmpty() ? List.copyOf(storedReplicas().keySet()) : guarded;
   }
 
   /**
@@ -470,9 +544,26 @@ public final class RecordHolders {
             && ClusterPvcs.isOfUnfinishedScaleUp(context.observed(), pvc.object()));
   }
 
-  /** Returns the holders whose records a cluster of these pods lacks. */
+  /** Returns the holders whose records of a namespace a cluster of these pods lacks. */
+  public List<String> without(Collection<String> members, String namespace) {
+    return outside(members, intact(namespace));
+  }
+
+  /** Returns the holders whose records a cluster of these pods lacks, in any needed namespace. */
   public List<String> without(Collection<String> members) {
-    List<String> intact = intact();
+    List<String> complete = new ArrayList<>(intact());
+    neededNamespaces().forEach(name -> complete.retainAll(intact(name)));
+    return outside(members, complete);
+  }
+
+  /** Returns the protected namespaces of which none of these pods has lost its records. */
+  public List<String> namespacesKeptBy(List<String> some) {
+    return protectedNamespaces().stream()
+        .filter(name -> Collections.disjoint(some, without(pods(), name)))
+        .toList();
+  }
+
+  private List<String> outside(Collection<String> members, List<String> intact) {
     return pods().stream().filter(pod -> !intact.contains(pod) || !members.contains(pod)).toList();
   }
 
@@ -485,14 +576,22 @@ public final class RecordHolders {
         && !snapshot.storage().isEmptied(pod);
   }
 
-  /** The cluster still needs the protected records of a pod that has lost only its cache. */
-  private boolean hasLostRecords(String pod) {
-    List<String> guarded = protectedNamespaces();
-    Collection<String> needed = guarded.isEmpty() ? storedReplicas().keySet() : guarded;
-    return Stream.concat(lostPvcs(pod), unusablePvcs(pod)).anyMatch(pvc -> stores(pvc, pod, needed))
-        || removal(pod).filter(entry -> !entry.wasReady()).isPresent()
-        || wasEmptied(pod)
-        || needed.stream().anyMatch(name -> findsOldFiles(pod, name).is(false));
+  private boolean hasLostRecords(String pod, String namespace) {
+    return Stream.concat(lostPvcs(pod), unusablePvcs(pod))
+            .anyMatch(pvc -> matters(pvc, pod, namespace))
+        || findsOldFiles(pod, namespace).is(false);
+  }
+
+  /** Returns whether the operator has given up the pod's records of all namespaces. */
+  private boolean wasDiscarded(String pod) {
+    return removal(pod).filter(entry -> !entry.wasReady()).isPresent() || wasEmptied(pod);
+  }
+
+  /** Returns whether no PVC of the pod has been replaced or emptied since this snapshot. */
+  public static boolean hasKeptPvcs(
+      SafetyContext context, StableClusterSnapshot since, String pod) {
+    RecordHolders holders = new RecordHolders(context, since);
+    return holders.lostPvcs(pod).findAny().isEmpty() && !holders.wasEmptied(pod);
   }
 
   /** Returns whether the PVC has a data file or a device of one of these namespaces. */
@@ -513,17 +612,22 @@ public final class RecordHolders {
    * configuration it has.
    */
   private Reading<Boolean> findsOldFiles(String name, String namespace) {
+    return oldFilesByKey.computeIfAbsent(
+        StorageSnapshot.fileKey(name, namespace), _ -> computeFindsOldFiles(name, namespace));
+  }
+
+  private Reading<Boolean> computeFindsOldFiles(String name, String namespace) {
     ObjectNames names = context.observed().names();
-    if (NonPersistentNamespaces.causes(appliedSpec(), names).containsKey(namespace)
-        && !hasMovedToPvc(name, namespace)) {
+    Optional<String> file = HolderFiles.recorded(snapshot, name, namespace);
+    if (losesRecordsOnRestart(appliedSpec(), namespace)
+        && !(hasFileOnPvc(name, namespace) && isStored(namespace))) {
       return new Reading.Known<>(false);
     }
-    Optional<String> file = HolderFiles.recorded(snapshot, name, namespace);
     if (file.isPresent() && NamespacePresence.isInSpec(context, namespace)) {
       return HolderFiles.isReadBy(context, name, namespace, file.get());
     }
     boolean isChanging =
-        NonPersistentNamespaces.causes(context.spec(), names).containsKey(namespace)
+        losesRecordsOnRestart(context.spec(), namespace)
             || NonPersistentNamespaces.changed(appliedSpec(), context.spec(), names)
                 .containsKey(namespace);
     return isChanging
@@ -549,14 +653,16 @@ public final class RecordHolders {
         .filter(pod -> pod.uid().equals(snapshot.pods().get(name)) && !pod.terminating());
   }
 
-  /**
-   * Returns whether the pod has lost a PVC that matters to this namespace. The PVC of any protected
-   * namespace does, because the cluster no longer waits for a pod that has lost such a PVC.
-   */
   private boolean hasLostPvc(String pod, String namespace) {
-    return lostPvcs(pod)
-        .anyMatch(
-            pvc -> stores(pvc, pod, List.of(namespace)) || stores(pvc, pod, protectedNamespaces()));
+    return lostPvcs(pod).anyMatch(pvc -> matters(pvc, pod, namespace));
+  }
+
+  /**
+   * Returns whether the loss of a PVC matters to this namespace. The PVC of any protected namespace
+   * does, because the cluster no longer waits for a pod that has lost such a PVC.
+   */
+  private boolean matters(String pvc, String pod, String namespace) {
+    return stores(pvc, pod, List.of(namespace)) || stores(pvc, pod, protectedNamespaces());
   }
 
   /** Returns the PVCs that were deleted or emptied, unless a new PVC has got the volume back. */

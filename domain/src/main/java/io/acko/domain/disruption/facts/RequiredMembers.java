@@ -40,35 +40,56 @@ public record RequiredMembers(List<String> pods, int count) {
   }
 
   /**
-   * While some holders are the sources of the others, not every group of one size has all records.
-   * The requirement then lists one group that does, and requires all its pods. A group of connected
-   * pods is preferred, so that the failure of a receiving pod stops the service only briefly.
+   * While some holders are the sources of the others, or have lost one of two namespaces, not every
+   * group of one size has all records. The requirement then lists one group that does, and requires
+   * all its pods. A group of connected pods is preferred, so that the failure of a receiving pod
+   * stops the service only briefly.
    */
   private static Optional<RequiredMembers> of(RecordHolders holders, int replicas) {
     List<String> intact = holders.intact();
-    if (holders.couldHoldAllCopies(holders.without(intact), replicas)) {
-      // Some records have lost all current copies. Their older copies are the best that remain.
-      List<String> all =
-          Stream.concat(intact.stream(), holders.withOlderCopies()).sorted().toList();
-      return among(all, all.size());
+    List<String> last = withLastCopies(holders);
+    ObservedCluster observed = holders.context().observed();
+    List<String> complete = new ArrayList<>(intact);
+    complete.removeAll(holders.without(intact));
+    int count = holders.pods().size() - (replicas - 1);
+    boolean needsNoOthers =
+        complete.equals(intact)
+            || complete.stream().filter(pod -> isConnected(observed, pod)).count() >= count;
+    if (last.isEmpty() && needsNoOthers && !holders.dependsOnSources()) {
+      return among(complete, count);
     }
     List<String> sources = holders.snapshot().sources();
-    if (sources.isEmpty()) {
-      return among(intact, holders.pods().size() - (replicas - 1));
-    }
-    ObservedCluster observed = holders.context().observed();
     List<String> waiting = MissingDataFiles.waiting(holders.snapshot(), observed);
+    List<String> responding =
+        intact.stream().filter(pod -> observed.node(pod).known().isPresent()).toList();
     List<String> group =
         Stream.of(
-                intact.stream().filter(sources::contains).toList(),
-                intact.stream()
-                    .filter(pod -> sources.contains(pod) || isConnected(observed, pod))
-                    .toList())
+                intact.stream().filter(sources::contains),
+                intact.stream().filter(pod -> sources.contains(pod) || isConnected(observed, pod)),
+                // The last running server is connected to no other, but may have all records.
+                responding.stream().filter(_ -> responding.size() == 1))
+            .map(pods -> union(pods, last))
             .filter(pods -> Collections.disjoint(pods, waiting))
-            .filter(pods -> !holders.couldHoldAllCopies(holders.without(pods), replicas))
+            .filter(holders::haveRemainingRecords)
             .findFirst()
-            .orElse(intact);
+            .orElseGet(() -> union(intact.stream(), last));
     return among(group, group.size());
+  }
+
+  /**
+   * Returns all pods that have records of a namespace in which some records have lost all current
+   * copies. Older copies are included, because they are the best that remain.
+   */
+  private static List<String> withLastCopies(RecordHolders holders) {
+    return holders.protectedNamespaces().stream()
+        .filter(name -> !holders.haveAllRecords(holders.pods(), name))
+        .flatMap(
+            name -> Stream.concat(holders.intact(name).stream(), holders.withOlderCopies(name)))
+        .toList();
+  }
+
+  private static List<String> union(Stream<String> pods, List<String> others) {
+    return Stream.concat(pods, others.stream()).distinct().sorted().toList();
   }
 
   /**

@@ -238,8 +238,11 @@ public final class DataLossDetector {
     SortedMap<String, List<String>> affected = new TreeMap<>();
     for (String name : holders.storedReplicas().keySet()) {
       for (FormedCluster cluster : formedSince) {
-        List<String> missed = missedBy(cluster, holders, holders.replicas(name));
-        if ((isSplit || holders.couldHoldAllCopies(missed, name))
+        List<String> missed = missedBy(cluster, holders, name);
+        boolean lacksRecords =
+            holders.couldHoldAllCopies(missed, name)
+                && holders.mayServeWithoutSources(cluster.pods(), name);
+        if ((isSplit || lacksRecords)
             && !isAccepted(context, name, missed, PossibleDataLoss.Kind.OVERWRITTEN)) {
           affected.computeIfAbsent(name, _ -> new ArrayList<>()).addAll(missed);
         }
@@ -252,13 +255,15 @@ public final class DataLossDetector {
    * Returns the pods whose stored records were, or may have been, missing from the cluster while it
    * served clients.
    */
-  private static List<String> missedBy(FormedCluster cluster, RecordHolders holders, int replicas) {
+  private static List<String> missedBy(
+      FormedCluster cluster, RecordHolders holders, String namespace) {
     // Restarted servers do not report in which order they came back. Unless min-cluster-size
     // prevented it, the first server may have served alone before the operator could see that.
-    List<String> intact = holders.intact();
+    List<String> intact = holders.intact(namespace);
     int minimum = lowestMinimum(cluster, intact);
     boolean wasUnguarded =
-        minimum <= holders.pods().size() - replicas || mayHaveTakenTurns(holders, minimum);
+        minimum <= holders.pods().size() - holders.replicas(namespace)
+            || mayHaveTakenTurns(holders, minimum);
     return holders.pods().stream()
         .filter(
             pod ->

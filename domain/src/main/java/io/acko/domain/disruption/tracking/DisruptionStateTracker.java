@@ -52,6 +52,7 @@ public final class DisruptionStateTracker {
             .withJournal(_ -> context.operatorState().journal())
             .withDisruption(state -> IncompleteReplicas.track(state, context))
             .withDisruption(state -> trackMembership(state, context))
+            .withDisruption(state -> NamespaceRecoveryTracker.track(state, context))
             .withDisruption(state -> state.withSnapshots(one -> ServerFate.track(context, one)))
             .withDisruption(state -> expireRollback(state, context));
     return updated

@@ -8,6 +8,7 @@ import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.state.storage.ReplicatedStorage;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.StableClusterSnapshot;
@@ -15,6 +16,7 @@ import io.acko.domain.status.StorageSnapshot;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -108,7 +110,8 @@ final class RecoveryTracker {
             .orElseThrow();
     return cluster.isFullyObserved()
         && holders.storedReplicas().keySet().stream()
-            .anyMatch(name -> holders.couldHoldAllCopies(holders.without(cluster.pods()), name));
+            .anyMatch(
+                name -> holders.couldHoldAllCopies(holders.without(cluster.pods(), name), name));
   }
 
   /**
@@ -131,6 +134,7 @@ final class RecoveryTracker {
         clusters.stream().anyMatch(cluster -> !Collections.disjoint(cluster.pods(), emptied));
     boolean hasSingleCopies =
         all.size() == 1
+            || (isRefilling && lacksNewNamespace(holders))
             || (!emptied.isEmpty()
                 && holders
                     .protectedReplicas()
@@ -150,6 +154,14 @@ final class RecoveryTracker {
     // The emptied holders stay listed until a cluster has formed, so that their loss is reported.
     boolean startsCopy = hasSingleCopies && (emptied.isEmpty() || !seen.isEmpty());
     return Optional.of(startsCopy ? before.copiedFrom(intact, added) : before.withMembersOf(added));
+  }
+
+  /** The pod that brings a new namespace has the only copy of the records in it. */
+  private static boolean lacksNewNamespace(RecordHolders holders) {
+    SafetyContext context = holders.context();
+    Set<String> known = holders.snapshot().storage().replicas().keySet();
+    return ReplicatedStorage.factors(context.spec(), context.observed().names()).keySet().stream()
+        .anyMatch(name -> !known.contains(name) && NamespaceFacts.names(context).contains(name));
   }
 
   /**
@@ -255,9 +267,9 @@ final class RecoveryTracker {
     if (cluster.key().equals(holders.snapshot().clusterKey())) {
       return false;
     }
-    return cluster.pods().containsAll(holders.intact())
-        || !holders.couldHoldAllCopies(
-            holders.without(cluster.pods()), holders.protectedReplicas().orElse(1));
+    return holders.protectedNamespaces().isEmpty()
+        ? cluster.pods().containsAll(holders.intact())
+        : holders.haveRemainingRecords(cluster.pods());
   }
 
   private static StableClusterSnapshot snapshot(

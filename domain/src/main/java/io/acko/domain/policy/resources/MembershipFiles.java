@@ -57,11 +57,12 @@ final class MembershipFiles {
     }
     RequiredMembers required = minimum.required().get();
     Optional<RecordHolders> holders = RecordHolders.latest(context.safety());
+    // A pod that misses a file waits for all other members. Two pods that have both lost a
+    // namespace, but are required for the other one, would then wait for each other.
+    List<String> kept =
+        holders.map(known -> known.namespacesKeptBy(required.pods())).orElse(List.of());
     JsonObject entries =
-        size.overlaidBy(requirement(required))
-            .overlaidBy(
-                requiredPaths(
-                    rack, holders.map(RecordHolders::protectedNamespaces).orElse(List.of())));
+        size.overlaidBy(requirement(required)).overlaidBy(requiredPaths(rack, kept));
     // No other pod has copies that an empty server could replace, so the pod need not wait.
     return holders.isPresent() && isOnlyPod(required)
         ? entries.without(StartupFiles.REQUIRED_MEMBERS)

@@ -236,7 +236,8 @@ final class RandomStatusGenerator {
         new TreeMap<>(Map.of(text(), count())),
         new TreeMap<>(Map.of(text(), text())),
         new TreeMap<>(Map.of(text(), text())),
-        new TreeMap<>(Map.of(text(), text())));
+        new TreeMap<>(Map.of(text(), text())),
+        new TreeMap<>(Map.of(text(), List.of(text()))));
   }
 
   private Disruption pendingDisruption() {

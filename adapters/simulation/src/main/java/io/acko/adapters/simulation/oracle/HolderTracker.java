@@ -75,6 +75,12 @@ public final class HolderTracker implements Oracle, MeshListener {
   /** The persistent namespaces that had the replication factor 1 when the holders were recorded. */
   private List<String> unreplicated = List.of();
 
+  /**
+   * The pods that have started with a persistent namespace which their earlier server did not
+   * store, by that namespace. They lack its records until the cluster is stable.
+   */
+  private final Map<String, List<String>> newlyStoring = new TreeMap<>();
+
   private Holders holders = Holders.NONE;
   private MinimumPolicy policy = MinimumPolicy.NONE;
 
@@ -172,12 +178,38 @@ public final class HolderTracker implements Oracle, MeshListener {
   }
 
   boolean hasJoiners() {
-    return !joiners.isEmpty() || movesToOtherStorage;
+    return !joiners.isEmpty() || movesToOtherStorage || !newlyStoring.isEmpty();
   }
 
   /** Returns whether these servers are certain to have a current copy of every stored record. */
   boolean isComplete(List<Server> group) {
-    return holders.with(joiners).areCoveredBy(volumesOf(group));
+    return holders.with(joiners).areCoveredBy(volumesOf(group))
+        && newlyStoring.keySet().stream().noneMatch(name -> mayLackRecords(group, name));
+  }
+
+  /**
+   * Returns whether a server of the group is being filled with a namespace, while a server outside
+   * the group has records of that namespace, either on its PVC or in its memory.
+   */
+  private boolean mayLackRecords(List<Server> group, String namespace) {
+    return volumesOf(group).stream()
+            .map(Volume::pod)
+            .anyMatch(newlyStoring.get(namespace)::contains)
+        && Stream.concat(servers.values().stream(), aerospike.mesh().running().stream())
+            .filter(server -> !group.contains(server))
+            .anyMatch(
+                server ->
+                    storedNames(server).contains(namespace) || hasInMemory(server, namespace));
+  }
+
+  private static boolean hasInMemory(Server server, String namespace) {
+    return server.isRunning()
+        && server.nodeNamespace(namespace).isPresent()
+        && !storedNames(server).contains(namespace);
+  }
+
+  private static List<String> storedNames(Server server) {
+    return persistentNamespaces(server).map(ConfBlock::name).toList();
   }
 
   /**
@@ -244,12 +276,28 @@ public final class HolderTracker implements Oracle, MeshListener {
     volumeOf(server)
         .ifPresent(
             volume -> {
+              trackNewlyStored(volume, server);
               servers.put(volume, server);
               if (complete && !holders.volumes().contains(volume)) {
                 joiners.add(volume);
                 markChange();
               }
             });
+  }
+
+  private void trackNewlyStored(Volume volume, Server server) {
+    Server former = servers.get(volume);
+    for (String name : storedNames(server)) {
+      boolean isNew =
+          former == null
+              ? aerospike.mesh().running().stream().anyMatch(other -> hasInMemory(other, name))
+              : !storedNames(former).contains(name);
+      if (isNew) {
+        newlyStoring.computeIfAbsent(name, _ -> new ArrayList<>()).add(volume.pod());
+        // Unlike markChange, this does not excuse a minimum that is too low.
+        unobservedChange = Optional.of(engine.now());
+      }
+    }
   }
 
   private static boolean usesOtherFiles(@Nullable Server former, Server server) {
@@ -378,6 +426,7 @@ public final class HolderTracker implements Oracle, MeshListener {
 
   private void setHolders(Holders next) {
     joiners.clear();
+    newlyStoring.clear();
     movesToOtherStorage = false;
     if (!next.equals(holders)) {
       earlier.add(holders);

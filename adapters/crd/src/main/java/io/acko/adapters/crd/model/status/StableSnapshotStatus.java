@@ -32,6 +32,8 @@ record StableSnapshotStatus(
             "Pods that each have the only copy of some records, until the other pods have "
                 + "received them.")
         List<String> sources,
+    @JsonPropertyDescription("Pods that are sources for only one Aerospike namespace, by its name.")
+        Map<String, List<String>> namespaceSources,
     @JsonPropertyDescription("Pods with a crashed server or a lost Kubernetes node.")
         List<String> failed,
     @JsonPropertyDescription("Kubernetes nodes, by pod name.") Map<String, String> nodes) {
@@ -46,6 +48,7 @@ record StableSnapshotStatus(
         stable.storage().pvcs(),
         stable.storage().dataFiles(),
         stable.sources(),
+        stable.storage().namespaceSources(),
         stable.stops().failed(),
         stable.stops().nodes());
   }
@@ -59,7 +62,8 @@ record StableSnapshotStatus(
             new TreeMap<>(replicas),
             new TreeMap<>(containers),
             new TreeMap<>(pvcs),
-            new TreeMap<>(dataFiles)),
+            new TreeMap<>(dataFiles),
+            new TreeMap<>(namespaceSources)),
         sources,
         new StopEvidence(failed, new TreeMap<>(nodes)));
   }
