@@ -16,6 +16,7 @@ import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RequiredMembers;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -135,6 +136,35 @@ class NewStorageTest {
 
     settle();
     assertThat(required().count()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void podWhoseContainerHasRestartedLacksTheRecordsThatItHadInMemory(boolean besideStored) {
+    String test = besideStored ? STORED : CACHE;
+    edit(with(3, test, IN_MEMORY), with(3, test, ON_PVC));
+    restart("2");
+    settle();
+    cluster.pod("demo-0-0").restartContainer();
+    migrate();
+
+    cluster.without("demo-0-2");
+    settle();
+
+    assertThat(required().areAmong(pods("0 1"))).isFalse();
+  }
+
+  @Test
+  void newNamespaceStaysProtectedAfterALossOfTheStatus() {
+    edit(with(3, STORED), with(3, STORED, ON_PVC));
+    restart("2");
+
+    cluster.status(ClusterStatus.NONE);
+    settle();
+    cluster.without("demo-0-1");
+    migrate();
+
+    assertThat(required()).isEqualTo(new RequiredMembers(pods("0 2"), 2));
   }
 
   @Test

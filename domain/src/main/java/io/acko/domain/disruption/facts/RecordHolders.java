@@ -476,9 +476,15 @@ public final class RecordHolders {
    * until the other nodes have copied its records.
    */
   public List<String> intact(String namespace) {
-    return pods().stream()
-        .filter(pod -> runsUnchanged(pod) || !(wasDiscarded(pod) || hasLostRecords(pod, namespace)))
-        .toList();
+    return pods().stream().filter(pod -> keepsRecords(pod, namespace)).toList();
+  }
+
+  private boolean keepsRecords(String pod, String namespace) {
+    if (runsUnchanged(pod)) {
+      // A restart of its container has emptied a pod that does not store the namespace yet.
+      return !(hasStopped(pod) && findsOldFiles(pod, namespace).is(false));
+    }
+    return !wasDiscarded(pod) && !hasLostRecords(pod, namespace);
   }
 
   /**
@@ -487,13 +493,13 @@ public final class RecordHolders {
    */
   public List<String> intact() {
     List<String> needed = neededNamespaces();
-    return pods().stream().filter(pod -> runsUnchanged(pod) || keepsAny(pod, needed)).toList();
-  }
-
-  private boolean keepsAny(String pod, List<String> namespaces) {
-    return !wasDiscarded(pod)
-        && (namespaces.isEmpty()
-            || namespaces.stream().anyMatch(name -> !hasLostRecords(pod, name)));
+    return pods().stream()
+        .filter(
+            pod ->
+                needed.isEmpty()
+                    ? runsUnchanged(pod) || !wasDiscarded(pod)
+                    : needed.stream().anyMatch(name -> keepsRecords(pod, name)))
+        .toList();
   }
 
   private List<String> neededNamespaces() {

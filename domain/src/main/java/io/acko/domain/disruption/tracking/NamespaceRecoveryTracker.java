@@ -31,7 +31,7 @@ final class NamespaceRecoveryTracker {
   static DisruptionState track(DisruptionState state, SafetyContext context) {
     boolean isApplied =
         context.observed().resource().appliedSpec().stream().allMatch(context.spec()::equals);
-    if (isApplied && state.lostNodes().isEmpty()) {
+    if (isApplied && state.lostNodes().isEmpty() && !NamespacePresence.differ(context)) {
       return state;
     }
     DisruptionState updated = state;
@@ -53,9 +53,12 @@ final class NamespaceRecoveryTracker {
     return updated;
   }
 
+  /** After a loss of the status, only the members that lack the namespace show that it is new. */
   private static boolean isBeingAdded(SafetyContext context, String name) {
-    return context.observed().resource().appliedSpec().stream()
-        .anyMatch(applied -> !ServerConfig.namespaceNames(applied).contains(name));
+    List<String> members = context.members();
+    return !NamespacePresence.podsWithNamespace(context, members, name).equals(members)
+        || context.observed().resource().appliedSpec().stream()
+            .anyMatch(applied -> !ServerConfig.namespaceNames(applied).contains(name));
   }
 
   /**

@@ -194,7 +194,7 @@ public final class HolderTracker implements Oracle, MeshListener {
   private boolean mayLackRecords(List<Server> group, String namespace) {
     return volumesOf(group).stream()
             .map(Volume::pod)
-            .anyMatch(newlyStoring.get(namespace)::contains)
+            .anyMatch(newlyStoring.getOrDefault(namespace, List.of())::contains)
         && Stream.concat(servers.values().stream(), aerospike.mesh().running().stream())
             .filter(server -> !group.contains(server))
             .anyMatch(

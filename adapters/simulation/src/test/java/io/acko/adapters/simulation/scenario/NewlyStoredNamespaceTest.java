@@ -129,6 +129,24 @@ class NewlyStoredNamespaceTest {
   }
 
   @ParameterizedTest
+  @EnumSource(names = {"MOVE", "MOVE_BESIDE_STORED", "END_COLD_START_EMPTY"})
+  void firstPodStopsWhileItFillsAPodWhoseServerHasCrashed(Edit edit) {
+    begin(edit);
+    awaitRestart(1);
+    cluster.edit(spec -> spec.override(spec.build().with("paused", JsonValue.of(true))));
+    awaitRejoin();
+    pass(120);
+    cluster.crashPod("demo-0-0");
+    pass(2);
+    awaitRejoin();
+
+    stop("demo-0-2");
+
+    cluster.edit(spec -> spec.override(spec.build().without("paused")));
+    assertNothingWasOverwritten();
+  }
+
+  @ParameterizedTest
   @EnumSource(names = {"MOVE_BESIDE_STORED", "RENAME_BESIDE_STORED"})
   void restartingPodHasTheLastCopiesOfTheOtherNamespace(Edit edit) {
     begin(edit);
