@@ -110,6 +110,7 @@
                 <class>io.acko.domain.disruption.facts.RequiredMembers*</class>
                 <class>io.acko.domain.disruption.facts.SuccessorStorage*</class>
                 <class>io.acko.domain.disruption.tracking.DataLossDetector*</class>
+                <class>io.acko.domain.disruption.tracking.NamespaceRecoveryTracker*</class>
                 <class>io.acko.domain.disruption.tracking.RecoveryTracker*</class>
                 <class>io.acko.domain.failure.*</class>
                 <class>io.acko.domain.observation.PodAdmission*</class>
@@ -127,6 +128,7 @@
                 <test>io.acko.domain.disruption.LostHistoryTest</test>
                 <test>io.acko.domain.disruption.MinClusterSizeTest</test>
                 <test>io.acko.domain.disruption.MissingDataFilesTest</test>
+                <test>io.acko.domain.disruption.NewStorageTest</test>
                 <test>io.acko.domain.disruption.RecordHoldersTest</test>
                 <test>io.acko.domain.disruption.RecordSurvivalTest</test>
                 <test>io.acko.domain.disruption.ReplacementLossTest</test>
