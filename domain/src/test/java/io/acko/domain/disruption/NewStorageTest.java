@@ -14,9 +14,11 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RequiredMembers;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.PossibleDataLoss;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -113,6 +115,74 @@ class NewStorageTest {
   }
 
   @Test
+  void secondOfTwoPodsIsNeededOnceItHasServedWithoutTheFirst() {
+    edit(with(2, STORED), with(2, STORED, ON_PVC));
+    restart("1");
+    settle();
+
+    cluster.without("demo-0-1");
+    settle();
+    assertThat(required()).isEqualTo(new RequiredMembers(pods("0"), 1));
+
+    withoutCluster(cluster.without("demo-0-0")).withHistoryUpdated();
+    assertThat(required()).isEqualTo(new RequiredMembers(pods("0 1"), 2));
+
+    restart("1");
+    assertThat(required()).isEqualTo(new RequiredMembers(pods("0 1"), 2));
+  }
+
+  @Test
+  void twoOfThreePodsThatServeWithoutTheFirstDoNotBecomeSources() {
+    edit(with(3, STORED), with(3, STORED, ON_PVC));
+    restart("2");
+    settle();
+
+    cluster.without("demo-0-2");
+    settle();
+
+    assertThat(holders(cluster).couldHoldAllCopies(pods("0"), "test")).isFalse();
+  }
+
+  @Test
+  void clusterNeedsAllPodsOnceEachOfThemIsASource() {
+    edit(with(3, STORED, ON_PVC), with(3, STORED, RENAMED));
+    restart("2");
+    settle();
+    restart("1");
+
+    restart("0");
+
+    assertThat(required()).isEqualTo(new RequiredMembers(pods("0 1 2"), 3));
+  }
+
+  @Test
+  void lossInMemoryIsReportedWhenTheStoredNamespaceRecoversWithoutALostNode() {
+    edit(with(4, STORED, IN_MEMORY), with(4, STORED, IN_MEMORY));
+    cluster.pod("demo-0-3").server(ServerContainerState.UNKNOWN);
+    restart("2");
+    assertThat(cluster.operatorState().possibleDataLoss().map(PossibleDataLoss::namespaces))
+        .isNotEqualTo(Optional.of(List.of("other")));
+
+    settle();
+
+    PossibleDataLoss loss = cluster.operatorState().possibleDataLoss().orElseThrow();
+    assertThat(loss.kind()).isEqualTo(PossibleDataLoss.Kind.STORAGE_LOST);
+    assertThat(loss.namespaces()).containsExactly("other");
+    assertThat(loss.pods()).isEqualTo(pods("2 3"));
+  }
+
+  @Test
+  void lostNodeAloneIsNoLossInMemory() {
+    edit(with(4, STORED, IN_MEMORY), with(4, STORED, IN_MEMORY));
+    cluster.pod("demo-0-3").server(ServerContainerState.UNKNOWN);
+
+    settle();
+
+    assertThat(holders(cluster).pods()).isEqualTo(pods("0 1 2"));
+    assertThat(cluster.operatorState().possibleDataLoss()).isEmpty();
+  }
+
+  @Test
   void clusterRecoversWithoutThePodOfANamespaceThatWasRemovedAgain() {
     edit(with(5, STORED), with(5, STORED, ON_PVC));
     restart("4");
@@ -155,12 +225,28 @@ class NewStorageTest {
   }
 
   @Test
+  void absentPodThatHasMovedIsNeededOnceTheOtherPodHasLostItsMemory() {
+    edit(with(2, CACHE, IN_MEMORY), with(2, CACHE, ON_PVC));
+    restart("1");
+    settle();
+    cluster.without("demo-0-1");
+    settle();
+    assertThat(holders(cluster).pods()).isEqualTo(pods("0"));
+
+    cluster.pod("demo-0-0").restartContainer();
+    withoutCluster(cluster).withHistoryUpdated();
+
+    assertThat(required()).isEqualTo(new RequiredMembers(pods("1"), 1));
+  }
+
+  @Test
   void newNamespaceStaysProtectedAfterALossOfTheStatus() {
     edit(with(3, STORED), with(3, STORED, ON_PVC));
     restart("2");
 
     cluster.status(ClusterStatus.NONE);
     settle();
+    assertThat(holders(cluster).snapshot().storage().sourcesOf("other")).isEqualTo(pods("2"));
     cluster.without("demo-0-1");
     migrate();
 

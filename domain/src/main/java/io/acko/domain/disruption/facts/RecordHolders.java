@@ -188,7 +188,8 @@ public final class RecordHolders {
   /**
    * Returns whether some pods keep the records of a namespace in a restart. The applied spec shows
    * a change only when all pods have been restarted. A namespace that a change puts on PVCs
-   * therefore counts as soon as one holder has its file there.
+   * therefore counts as soon as one pod has its file there. It still counts if the cluster recovers
+   * without that pod, because the file remains.
    */
   private boolean isStored(String namespace) {
     return storedByNamespace.computeIfAbsent(namespace, this::computeIsStored);
@@ -198,7 +199,12 @@ public final class RecordHolders {
     return keepsRecordsOnRestart(appliedSpec(), namespace)
         || (keepsRecordsOnRestart(context.spec(), namespace)
             && (!losesRecordsOnRestart(appliedSpec(), namespace)
-                || pods().stream().anyMatch(pod -> hasFileOnPvc(pod, namespace))));
+                || hasAnyFileOnPvc(namespace)
+                || lastStable(context).filter(one -> one.hasAnyFileOnPvc(namespace)).isPresent()));
+  }
+
+  private boolean hasAnyFileOnPvc(String namespace) {
+    return pods().stream().anyMatch(pod -> hasFileOnPvc(pod, namespace));
   }
 
   private boolean hasFileOnPvc(String pod, String namespace) {
@@ -321,8 +327,17 @@ public final class RecordHolders {
    * namespaces.
    */
   public boolean haveRemainingRecords(Collection<String> members) {
-    return protectedNamespaces().stream()
-        .allMatch(name -> members.containsAll(intact(name)) || haveAllRecords(members, name));
+    return protectedNamespaces().stream().allMatch(name -> haveRemainingRecords(members, name));
+  }
+
+  /** Returns whether a cluster of these pods has every record of a namespace that still exists. */
+  public boolean haveRemainingRecords(Collection<String> members, String namespace) {
+    return members.containsAll(intact(namespace)) || haveAllRecords(members, namespace);
+  }
+
+  /** Returns whether no client of a cluster of these pods can overwrite a stored record. */
+  boolean canServeSafely(Collection<String> members) {
+    return overwritableNamespaces().allMatch(name -> haveRemainingRecords(members, name));
   }
 
   /** Returns whether a cluster of these pods has a current copy of every record of a namespace. */
@@ -333,22 +348,23 @@ public final class RecordHolders {
   /** Returns whether the cluster must not serve without certain pods, because they are sources. */
   boolean dependsOnSources() {
     return !snapshot.sources().isEmpty()
-        || protectedNamespaces().stream().anyMatch(this::dependsOnSources);
+        || overwritableNamespaces().anyMatch(name -> !snapshot.storage().sourcesOf(name).isEmpty());
   }
 
-  private boolean dependsOnSources(String namespace) {
-    return !snapshot.storage().sourcesOf(namespace).isEmpty()
-        && mayServeWithoutSources(context.topology().pods(), namespace);
+  private Stream<String> overwritableNamespaces() {
+    return protectedNamespaces().stream()
+        .filter(name -> mayOverwrite(context.topology().pods(), name));
   }
 
   /**
-   * Returns whether one of these pods is not a source of the namespace, and may have that
-   * namespace. While only the first pod of a rolling restart has a new namespace, no other pod can
-   * overwrite its records.
+   * Returns whether one of these pods may serve the namespace without having all its records. That
+   * is not so while only the first pod of a rolling restart has a new namespace: that pod has every
+   * record, and the other pods accept no requests for the namespace.
    */
-  public boolean mayServeWithoutSources(List<String> some, String namespace) {
-    List<String> serving = NamespacePresence.podsWithNamespace(context, some, namespace);
-    return !snapshot.storage().sourcesOf(namespace).containsAll(serving);
+  public boolean mayOverwrite(List<String> some, String namespace) {
+    List<String> sources = snapshot.storage().sourcesOf(namespace);
+    return NamespacePresence.podsWithNamespace(context, some, namespace).stream()
+        .anyMatch(pod -> !sources.equals(List.of(pod)));
   }
 
   /**

@@ -70,7 +70,7 @@ public record RequiredMembers(List<String> pods, int count) {
                 responding.stream().filter(_ -> responding.size() == 1))
             .map(pods -> union(pods, last))
             .filter(pods -> Collections.disjoint(pods, waiting))
-            .filter(holders::haveRemainingRecords)
+            .filter(holders::canServeSafely)
             .findFirst()
             .orElseGet(() -> union(intact.stream(), last));
     return among(group, group.size());

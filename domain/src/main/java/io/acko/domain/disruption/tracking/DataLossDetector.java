@@ -191,9 +191,9 @@ public final class DataLossDetector {
     SortedMap<String, List<String>> affected = new TreeMap<>();
     RecordHolders holders = RecordHolders.latest(context).orElseThrow();
     for (String name : stable.storage().replicas().keySet()) {
-      List<String> emptied = holders.emptied(name, updated.refill());
-      if (holders.couldHoldAllCopies(emptied, name)) {
-        affected.put(name, emptied);
+      List<String> lost = withoutRecords(holders, name, updated);
+      if (holders.couldHoldAllCopies(lost, name)) {
+        affected.put(name, lost);
       }
     }
     Instant time =
@@ -213,6 +213,26 @@ public final class DataLossDetector {
             .or(() -> recentWrites(holders, updated, time))
             .or(() -> records)
         : records;
+  }
+
+  /**
+   * Returns the holders whose records of a namespace may be gone.
+   *
+   * <p>A recovery proves only that the cluster has the stored records. If a pod has lost its memory
+   * meanwhile, an absent pod may have the last copy of some records in memory. That pod counts as
+   * soon as the cluster has recovered without it, because the history then forgets both pods.
+   */
+  private static List<String> withoutRecords(
+      RecordHolders holders, String namespace, DisruptionState updated) {
+    List<String> emptied = holders.emptied(namespace, updated.refill());
+    if (emptied.isEmpty() || holders.storedReplicas().containsKey(namespace)) {
+      return emptied;
+    }
+    Stream<String> forgotten =
+        updated.holders().stream()
+            .flatMap(
+                later -> holders.pods().stream().filter(pod -> !later.pods().containsKey(pod)));
+    return Stream.concat(emptied.stream(), forgotten).distinct().toList();
   }
 
   /**
@@ -240,8 +260,7 @@ public final class DataLossDetector {
       for (FormedCluster cluster : formedSince) {
         List<String> missed = missedBy(cluster, holders, name);
         boolean lacksRecords =
-            holders.couldHoldAllCopies(missed, name)
-                && holders.mayServeWithoutSources(cluster.pods(), name);
+            holders.couldHoldAllCopies(missed, name) && holders.mayOverwrite(cluster.pods(), name);
         if ((isSplit || lacksRecords)
             && !isAccepted(context, name, missed, PossibleDataLoss.Kind.OVERWRITTEN)) {
           affected.computeIfAbsent(name, _ -> new ArrayList<>()).addAll(missed);

@@ -55,6 +55,7 @@ final class RecoveryTracker {
         .map(cluster -> snapshot(context, cluster.key(), cluster.pods()))
         .or(() -> afterTotalLoss(holders.get(), clusters))
         .or(() -> withJoinedPods(holders.get(), clusters))
+        .or(() -> settled.flatMap(cluster -> afterPartialRecovery(holders.get(), cluster)))
         .map(state::withHolders)
         .orElse(state);
   }
@@ -77,6 +78,31 @@ final class RecoveryTracker {
     List<String> members = clusters.getFirst().pods();
     StableClusterSnapshot added = snapshot(context, before.clusterKey(), members);
     return Optional.of(before.copiedFrom(List.of(), added).copiedFrom(members, added));
+  }
+
+  /**
+   * Returns the holders after a cluster has recovered the records of only one namespace; empty if
+   * that changes nothing. An absent pod stays a holder for the other namespace, but misses all
+   * further writes. That matters if the cluster has fewer members than the history has replicas,
+   * because the absent pods could then reach the minimum by themselves. The members therefore
+   * become the sources of the namespace that they have recovered.
+   */
+  private static Optional<StableClusterSnapshot> afterPartialRecovery(
+      RecordHolders holders, FormedCluster cluster) {
+    List<String> members = cluster.pods();
+    if (holders.protectedReplicas().filter(replicas -> members.size() < replicas).isEmpty()) {
+      return Optional.empty();
+    }
+    StorageSnapshot before = holders.snapshot().storage();
+    StorageSnapshot after = before;
+    for (String name : holders.protectedNamespaces()) {
+      if (holders.haveRemainingRecords(members, name)) {
+        after = after.withSources(name, members);
+      }
+    }
+    return after.equals(before)
+        ? Optional.empty()
+        : Optional.of(holders.snapshot().withStorage(after));
   }
 
   /**

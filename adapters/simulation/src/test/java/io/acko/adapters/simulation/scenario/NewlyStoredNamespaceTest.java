@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -36,8 +37,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @SimulationTest
 class NewlyStoredNamespaceTest {
   private static final List<String> NAMESPACES = List.of("test", "other");
-  private static final int SIZE = 3;
-  private static final int RECORDS = 48;
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final int TIMEOUT_SECONDS = 1800;
 
@@ -52,6 +51,8 @@ class NewlyStoredNamespaceTest {
   private final Set<String> cameBack = new TreeSet<>();
   private final Set<String> lossReports = new TreeSet<>();
   private List<String> podsBefore = List.of();
+  private int size = 3;
+  private int records = 48;
 
   /** How a namespace is stored before the edit. */
   enum Storage {
@@ -175,6 +176,46 @@ class NewlyStoredNamespaceTest {
     assertNothingWasOverwritten();
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"MOVE_BESIDE_STORED", "RENAME_BESIDE_STORED"})
+  void firstPodStopsWhileTwoEmptiedPodsAreFilled(Edit edit) {
+    begin(edit);
+    awaitRestart(2);
+    awaitRejoin();
+    cluster.deletePod("demo-0-0");
+    pass(3);
+    awaitRejoin();
+
+    stop("demo-0-2");
+
+    assertNothingWasOverwritten();
+  }
+
+  @Test
+  void twoPodsTakeTurnsWhileOnlyTheCanaryHasTheNewNamespace() {
+    size = 2;
+    begin(Edit.ADD_BESIDE_STORED);
+    setCanary(true);
+    awaitRestart(1);
+    awaitRejoin();
+    pass(120);
+    stop("demo-0-1");
+    records *= 2;
+    pass(8);
+    assertThat(written).contains("other" + (records - 1));
+
+    delayed.remove("demo-0-1");
+    stop("demo-0-0");
+
+    setCanary(false);
+    assertNothingWasOverwritten();
+  }
+
+  private void setCanary(boolean isOn) {
+    FieldEdit canary = new FieldEdit("lifecycle.canary", JsonValue.of(isOn));
+    cluster.edit(spec -> spec.override(canary.applyTo(spec.build())));
+  }
+
   private void begin(Edit edit) {
     cluster
         .env()
@@ -183,7 +224,7 @@ class NewlyStoredNamespaceTest {
             pod ->
                 !delayed.contains(pod.key().name())
                     && cluster.env().aerospike().reachesCluster(pod));
-    JsonObject stored = cluster.spec().pvcs(true).size(SIZE).namespaces(NAMESPACES).build();
+    JsonObject stored = cluster.spec().pvcs(true).size(size).namespaces(NAMESPACES).build();
     cluster.spec().override(with(stored, edit.test, edit.other));
     cluster.start();
     pass(8);
@@ -216,12 +257,12 @@ class NewlyStoredNamespaceTest {
   /** Waits until the operator has stopped this many of the original pods. */
   private void awaitRestart(int count) {
     passUntil(
-        () -> cluster.podUids().stream().filter(podsBefore::contains).count() <= SIZE - count);
+        () -> cluster.podUids().stream().filter(podsBefore::contains).count() <= size - count);
   }
 
   /** Waits until the restarted pod is a member, and the operator has had time to see that. */
   private void awaitRejoin() {
-    passUntil(() -> members().size() == SIZE);
+    passUntil(() -> members().size() == size);
     pass(8);
   }
 
@@ -278,7 +319,7 @@ class NewlyStoredNamespaceTest {
     members().stream()
         .flatMap(
             server -> cluster.env().aerospike().mesh().through(server, namespace, now).stream())
-        .forEach(path -> IntStream.range(0, RECORDS).forEach(i -> use(path, namespace + i)));
+        .forEach(path -> IntStream.range(0, records).forEach(i -> use(path, namespace + i)));
   }
 
   /** Writes a record once, and reads it from then on. */
