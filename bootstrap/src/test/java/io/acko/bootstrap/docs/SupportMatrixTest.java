@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.crd.yaml.InvalidYamlException;
 import io.acko.adapters.crd.yaml.YamlCodec;
+import io.acko.bootstrap.wiring.OperatorModule;
 import io.acko.domain.FrozenRelease;
 import io.acko.domain.aerospike.parameter.ParameterTable;
 import io.acko.domain.aerospike.parameter.ServerVersion;
@@ -101,16 +102,19 @@ class SupportMatrixTest {
         .containsExactlyInAnyOrderElementsOf(used);
   }
 
+  /** The version in development is frozen last, and {@code .ci/release check} requires that. */
   @Test
   void upgradeTestsCoverEveryRelease() {
+    List<String> frozen = FrozenRelease.all().stream().map(FrozenRelease::version).toList();
     List<String> released =
         Pattern.compile("(?m)^## \\[?(\\d+\\.\\d+\\.\\d+)(?![\\w.-])")
             .matcher(DocPages.read(Path.of("../.github/CHANGELOG.md")))
             .results()
             .map(heading -> heading.group(1))
+            .filter(version -> !version.equals(OperatorModule.VERSION) || frozen.contains(version))
             .toList();
 
-    assertThat(FrozenRelease.all().stream().map(FrozenRelease::version))
+    assertThat(frozen)
         .as("frozen releases; see docs/development/testing.md#upgrade-tests")
         .containsExactlyElementsOf(released);
   }
