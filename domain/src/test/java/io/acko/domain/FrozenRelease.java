@@ -42,6 +42,11 @@ public record FrozenRelease(String version) {
     return Optional.ofNullable(System.getProperty("release.freeze")).map(FrozenRelease::new);
   }
 
+  /** Returns whether this release has the file. */
+  public boolean has(String name) {
+    return Files.exists(file(name));
+  }
+
   /** Returns the JSON objects of a file. */
   public List<String> read(String name) throws IOException {
     return Files.readAllLines(file(name));

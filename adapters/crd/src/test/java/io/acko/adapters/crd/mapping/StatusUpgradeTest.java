@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -97,14 +98,41 @@ class StatusUpgradeTest {
     assertThat(lines).isNotEmpty();
     for (String line : lines) {
       JsonObject frozen = JsonConverter.parseObject(line);
-      JsonObject stored = frozen.map("status");
-      List<String> read =
-          values("status", rewritten(frozen.text("crd").orElseThrow(), stored)).toList();
 
-      assertThat(values("status", stored).filter(value -> !read.contains(value)))
+      assertThat(lostValues(frozen.text("crd").orElseThrow(), frozen.map("status")))
           .as("values lost from line %d", lines.indexOf(line) + 1)
           .isEmpty();
     }
+  }
+
+  /** Returns the clusters that a release has stored in the middle of a change. */
+  static List<Named<JsonObject>> unfinishedChanges() throws IOException {
+    List<Named<JsonObject>> clusters = new ArrayList<>();
+    for (FrozenRelease release : FrozenRelease.all()) {
+      if (release.has("changes")) {
+        for (String line : release.read("changes")) {
+          JsonObject change = JsonConverter.parseObject(line);
+          String name = release.version() + ": " + change.text("name").orElseThrow();
+          clusters.add(Named.of(name, change.map("cluster")));
+        }
+      }
+    }
+    return clusters;
+  }
+
+  @ParameterizedTest
+  @MethodSource("unfinishedChanges")
+  void statusInTheMiddleOfAChangeIsReadWithoutLoss(JsonObject cluster) {
+    JsonObject stored = cluster.map("status");
+
+    assertThat(stored.at("internal", "disruption", "lastStable")).isPresent();
+    assertThat(lostValues(CustomResourceDefinitions.CLUSTERS.definitionName(), stored)).isEmpty();
+  }
+
+  /** Returns the values of a status that are missing after it has been read and written back. */
+  private static List<String> lostValues(String crd, JsonObject stored) {
+    List<String> read = values("status", rewritten(crd, stored)).toList();
+    return values("status", stored).filter(value -> !read.contains(value)).toList();
   }
 
   private static JsonObject rewritten(String crd, JsonObject status) {
