@@ -63,6 +63,12 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
   /** The volumes whose records were erased since the last stable state. */
   private final Set<String> erased = new TreeSet<>();
 
+  /**
+   * The names of the servers that have stopped since the last stable state while their peers lacked
+   * the namespace. That happens during the rolling restart that adds or removes the namespace.
+   */
+  private final Set<String> aloneWithNamespace = new TreeSet<>();
+
   /** A pod with its server process and its PVCs. */
   private record Member(StoredObject pod, Optional<Server> server, List<StoredObject> pvcs) {}
 
@@ -99,6 +105,18 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
                     && !one.pod().isPreflightPod()
                     && !known.contains(one.pod().key()))
         .forEach(one -> added.putIfAbsent(one.pod().key().name(), one));
+  }
+
+  @Override
+  public void stopped(Server server) {
+    List<Server> peers = aerospike.mesh().running();
+    if (hasNamespace(server) && !peers.isEmpty() && peers.stream().noneMatch(this::hasNamespace)) {
+      aloneWithNamespace.addAll(server.startParameters().names());
+    }
+  }
+
+  private boolean hasNamespace(Server server) {
+    return server.nodeNamespace(client.namespace()).isPresent();
   }
 
   @Override
@@ -189,6 +207,7 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
       return;
     }
     erased.clear();
+    aloneWithNamespace.clear();
     List<String> held =
         client.audit(key -> read(servers, key)).stream()
             .filter(AuditResult.Kept.class::isInstance)
@@ -255,8 +274,9 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
   private boolean wasReplicated(Member member, StableClusterSnapshot stable) {
     String namespace = client.namespace();
     return stable.storage().replicas().getOrDefault(namespace, Integer.MAX_VALUE) > 1
+        && !aloneWithNamespace.contains(member.pod().key().name())
         && member.server().stream()
-            .filter(server -> server.nodeNamespace(namespace).isPresent())
+            .filter(this::hasNamespace)
             .noneMatch(
                 server ->
                     server.clusterView().size() == 1
