@@ -45,7 +45,7 @@ public record AcceptedLosses(String namespace, List<String> entries) {
   }
 
   /** Returns whether updates may be lost while the only replica of a record is down. */
-  boolean updates() {
+  public boolean updates() {
     return names("updates") || discardedRecords();
   }
 

@@ -1,6 +1,5 @@
 package io.acko.adapters.simulation.scenario.sequence;
 
-import io.acko.adapters.simulation.aerospike.conf.ConfBlock;
 import io.acko.adapters.simulation.aerospike.conf.StartupError;
 import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
@@ -84,7 +83,10 @@ final class ClusterUnderTest implements MeshListener {
     int pod = podOf(server);
     Server previous = servers.put(pod, server);
     moved.remove(pod);
-    if (previous != null && !dataFiles(previous).equals(dataFiles(server))) {
+    if (previous != null
+        && hasAccounts(previous)
+        && hasAccounts(server)
+        && !dataFiles(previous).equals(dataFiles(server))) {
       moved.add(pod);
     }
   }
@@ -103,10 +105,26 @@ final class ClusterUnderTest implements MeshListener {
     return dataFiles(earlier).equals(dataFiles(servers.getOrDefault(podOf(earlier), earlier)));
   }
 
-  /** Returns the data files of a server; none if it keeps its records only in memory. */
-  static List<String> dataFiles(Server server) {
-    ConfBlock namespace = server.startParameters().conf().namespaces().getFirst();
-    return namespace.block("storage-engine").values("file");
+  /** Returns the files in which a server stores the accounts. */
+  private static List<String> dataFiles(Server server) {
+    return server.startParameters().conf().namespaces().stream()
+        .filter(namespace -> namespace.name().equals(StoredAccounts.NAMESPACE))
+        .flatMap(namespace -> namespace.block("storage-engine").values("file").stream())
+        .toList();
+  }
+
+  /** Returns whether a server has the Aerospike namespace of the {@link StoredAccounts}. */
+  static boolean hasAccounts(Server server) {
+    return server.nodeNamespace(StoredAccounts.NAMESPACE).isPresent();
+  }
+
+  static boolean keepsAccountsInMemory(Server server) {
+    return hasAccounts(server) && dataFiles(server).isEmpty();
+  }
+
+  /** Returns the replication factor with which a server stores the accounts. */
+  static long factorOf(Server server) {
+    return server.setting(StoredAccounts.NAMESPACE, "replication-factor");
   }
 
   Mesh mesh() {
@@ -148,7 +166,14 @@ final class ClusterUnderTest implements MeshListener {
     return Optional.ofNullable(servers.get(pod)).filter(Server::isRunning);
   }
 
-  /** Returns the records of a pod; empty if it never ran, or its volume was erased since. */
+  /** Returns whether a pod has the data of any Aerospike namespace that its latest server had. */
+  boolean hasData(int pod) {
+    return Optional.ofNullable(servers.get(pod)).stream()
+        .flatMap(server -> server.namespaces().stream())
+        .anyMatch(mesh().data()::contains);
+  }
+
+  /** Returns the accounts of a pod; empty if it never had any, or its volume was erased since. */
   Optional<NodeNamespace> data(int pod) {
     return Optional.ofNullable(servers.get(pod))
         .flatMap(server -> server.nodeNamespace(StoredAccounts.NAMESPACE))
@@ -185,11 +210,28 @@ final class ClusterUnderTest implements MeshListener {
 
   /** Returns whether the pod exists or is desired, and nothing keeps it from its peers. */
   boolean canJoin(int pod) {
-    boolean hasFault = stopped.contains(pod) || down.contains(pod) || isCutOff(pod);
-    return (pod(pod).isPresent() || isDesired(pod)) && !hasFault && !isKeptOutByTheSpec(pod);
+    return (pod(pod).isPresent() || isDesired(pod)) && !hasFault(pod) && !isKeptOutByTheSpec(pod);
   }
 
-  private boolean isDesired(int pod) {
+  /** Returns whether the spec no longer lists a pod that could still run with its records. */
+  boolean canBeBroughtBack(int pod) {
+    return !isDesired(pod)
+        && !hasFault(pod)
+        && pvc(pod).filter(pvc -> !pvc.terminating()).isPresent()
+        && data(pod).isPresent();
+  }
+
+  private boolean hasFault(int pod) {
+    return stopped.contains(pod) || down.contains(pod) || isCutOff(pod);
+  }
+
+  boolean isInSpec(String namespace) {
+    return spec()
+        .objects("aerospikeConfig", "namespaces")
+        .anyMatch(listed -> listed.text("name").equals(Optional.of(namespace)));
+  }
+
+  boolean isDesired(int pod) {
     ClusterSpec spec = ClusterSpec.read(spec());
     return IntStream.range(0, spec.racks().size())
         .filter(rack -> spec.racks().get(rack).id() == pod / PODS_PER_RACK)

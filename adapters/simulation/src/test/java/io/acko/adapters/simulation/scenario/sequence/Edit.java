@@ -6,6 +6,8 @@ import io.acko.domain.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A change of the spec, and the cluster on which that change matters.
@@ -20,7 +22,11 @@ record Edit(
     List<FieldEdit> change,
     List<FieldEdit> withRevert,
     Set<Trait> traits) {
-  private static final String NAMESPACE = "aerospikeConfig.namespaces[0]";
+  /** A second Aerospike namespace. The {@link StoredAccounts} are never in this namespace. */
+  static final String OTHER_NAMESPACE = "other";
+
+  private static final String NAMESPACES = "aerospikeConfig.namespaces";
+  private static final String NAMESPACE = NAMESPACES + "[0]";
   private static final String FACTOR = NAMESPACE + ".replication-factor";
   private static final String ENGINE = NAMESPACE + ".storage-engine";
   private static final String THRESHOLD = ENGINE + ".evict-used-pct";
@@ -34,6 +40,7 @@ record Edit(
   private static final FieldEdit DYNAMIC = set("enableDynamicConfigUpdate", true);
   private static final FieldEdit TOO_MANY_FILES = set(OPEN_FILES, 2 * MOST_OPEN_FILES);
   private static final FieldEdit LARGER_FILE = set(ENGINE + ".filesize", 2 * GIB);
+  private static final FieldEdit ROOM_FOR_TWO_FILES = set(PVC_SIZE, "4Gi");
   private static final List<FieldEdit> EXTERNAL_ACCESS =
       List.of(
           set("podService.serviceType", "LoadBalancer"),
@@ -92,7 +99,15 @@ record Edit(
               .revertedWith(LARGER_FILE)
               .with(Trait.FULL, Trait.CANNOT_FINISH),
           of("hibernate", set("lifecycle.hibernated", true)).with(Trait.HIBERNATES),
-          of("restore without the status").with(Trait.RESTORES));
+          of("restore without the status").with(Trait.RESTORES),
+          of("scale down", set("size", 3)).on("4 pods").with(Trait.REMOVES_POD),
+          of("add a namespace", namespaces(OTHER_NAMESPACE, StoredAccounts.NAMESPACE))
+              .after(namespaces(OTHER_NAMESPACE), ROOM_FOR_TWO_FILES)
+              .with(Trait.REVERT_NEEDS_CONSENT),
+          of("remove a namespace", namespaces(StoredAccounts.NAMESPACE))
+              .after(namespaces(StoredAccounts.NAMESPACE, OTHER_NAMESPACE), ROOM_FOR_TWO_FILES)
+              .with(Trait.NEEDS_CONSENT),
+          of("raise the factor from 1", set(FACTOR, 2)).on("3 pods with 1 replica"));
 
   /** What an edit needs or does, apart from the change of the spec. */
   enum Trait {
@@ -111,7 +126,13 @@ record Edit(
     /** The user resumes the cluster in the end, so that the judges can read its records. */
     HIBERNATES,
     /** The resource and the pods are created again. The revert is a second restore. */
-    RESTORES
+    RESTORES,
+    /** The operator removes a pod, and must bring that pod back if service depends on it. */
+    REMOVES_POD,
+    /** The edit reaches no server until the user has accepted a loss. */
+    NEEDS_CONSENT,
+    /** The revert reaches no server until the user has accepted a loss. */
+    REVERT_NEEDS_CONSENT
   }
 
   private static Edit of(String name, FieldEdit... change) {
@@ -124,6 +145,27 @@ record Edit(
 
   private static FieldEdit set(String path, Object value) {
     return new FieldEdit(path, JsonConverter.read(value));
+  }
+
+  /** Replaces the Aerospike namespaces. Each gets two replicas, and its own file on the PVC. */
+  private static FieldEdit namespaces(String... names) {
+    return set(NAMESPACES, Stream.of(names).map(Edit::namespace).toList());
+  }
+
+  private static Map<String, Object> namespace(String name) {
+    Map<String, Object> engine =
+        Map.of("type", "device", "file", "/opt/aerospike/data/" + name + ".dat", "filesize", GIB);
+    // The order of a Map.of differs between JVMs, but the name of a run must determine that run.
+    return new TreeMap<>(
+        Map.of(
+            "name",
+            name,
+            "replication-factor",
+            2,
+            "nsup-period",
+            10,
+            "storage-engine",
+            new TreeMap<>(engine)));
   }
 
   private Edit on(String other) {

@@ -10,7 +10,6 @@ import java.util.List;
  * @param isLong whether the fault outlasts the migrations that it causes
  * @param hitsLowestPod whether the fault hits the pod that a rolling restart reaches last. It
  *     otherwise hits the pod that a rolling restart reaches first
- * @param operatorRuns false if the operator is stopped for as long as the fault lasts
  */
 record EditCase(
     Edit edit,
@@ -19,7 +18,7 @@ record EditCase(
     Moment moment,
     boolean isLong,
     boolean hitsLowestPod,
-    boolean operatorRuns) {
+    Operator operator) {
   private static final List<Boolean> BOTH = List.of(true, false);
 
   /** The change of the spec during which the fault happens. */
@@ -46,11 +45,28 @@ record EditCase(
     /** The first server has changed. If it was restarted, it has received half of its records. */
     MIDDLE("in the middle"),
     /** The change has finished, or has got as far as it can. */
-    END("after the end");
+    END("after the end"),
+    /** The operator was stopped in the {@link #MIDDLE}, and the migrations have ended since. */
+    UNOBSERVED_END("after unobserved migrations");
 
     private final String text;
 
     Moment(String text) {
+      this.text = text;
+    }
+  }
+
+  /** Whether the operator runs during the fault. */
+  enum Operator {
+    RUNS("operator runs"),
+    /** The operator is stopped for as long as the fault lasts. */
+    STOPPED("operator stopped"),
+    /** The operator is stopped when the fault begins, and starts while the fault lasts. */
+    RETURNS("operator returns");
+
+    private final String text;
+
+    Operator(String text) {
       this.text = text;
     }
   }
@@ -61,15 +77,28 @@ record EditCase(
     for (Step step : steps) {
       for (boolean isLong : fault.hasLength() ? BOTH : List.of(false)) {
         for (boolean lowest : BOTH) {
-          for (boolean runs : BOTH) {
+          for (Operator operator : Operator.values()) {
             for (Moment moment : Moment.values()) {
-              all.add(new EditCase(edit, step, fault, moment, isLong, lowest, runs));
+              all.add(new EditCase(edit, step, fault, moment, isLong, lowest, operator));
             }
           }
         }
       }
     }
-    return all.stream().filter(EditCase::isPossible).toList();
+    return all.stream().filter(EditCase::isPossible).filter(EditCase::isWorthRunning).toList();
+  }
+
+  /**
+   * Only a scale-down has the variants in which the operator misses the end of the migrations, or
+   * returns during the fault. The operator must then decide whether the removed pod is needed.
+   */
+  private boolean isWorthRunning() {
+    boolean removesPod = edit.has(Edit.Trait.REMOVES_POD) && step == Step.EDIT;
+    return switch (operator) {
+      case RUNS -> moment != Moment.UNOBSERVED_END;
+      case STOPPED -> moment != Moment.UNOBSERVED_END || removesPod;
+      case RETURNS -> removesPod && isLong;
+    };
   }
 
   /** A hibernation stops all servers at once. Until they resume, only their volumes can fail. */
@@ -91,11 +120,6 @@ record EditCase(
 
   @Override
   public String toString() {
-    return String.join(
-        ", ",
-        step.prefix + edit.name(),
-        moment.text,
-        faultText(),
-        operatorRuns ? "operator runs" : "operator stopped");
+    return String.join(", ", step.prefix + edit.name(), moment.text, faultText(), operator.text);
   }
 }

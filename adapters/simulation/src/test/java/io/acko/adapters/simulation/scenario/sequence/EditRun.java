@@ -20,6 +20,7 @@ import io.acko.adapters.simulation.scenario.OracleSet;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.adapters.simulation.scenario.TrueClusterHealth;
 import io.acko.adapters.simulation.scenario.sequence.Edit.Trait;
+import io.acko.adapters.simulation.scenario.sequence.EditCase.Operator;
 import io.acko.adapters.simulation.scenario.sequence.EditCase.Step;
 import io.acko.adapters.simulation.scenario.sequence.Failure.Requirement;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Actor;
@@ -58,6 +59,9 @@ final class EditRun implements MeshListener {
   /** How long the user lets nothing change before following the status. */
   private static final int PATIENCE_SECONDS = 90;
 
+  /** The cluster has noticed a fault by then, and a long fault lasts for over two more minutes. */
+  private static final int OPERATOR_AWAY_SECONDS = 20;
+
   private static final Duration SCHEDULING_TIME = Duration.ofSeconds(10);
   private static final int MOST_ADVICE = 5;
   private static final Pattern ASKS_FOR_MACHINES =
@@ -74,6 +78,12 @@ final class EditRun implements MeshListener {
   private final EventPlayer events;
   private final FaultPlayer faults;
   private final EventLogRecorder log;
+  private final BlameJudge blame = new BlameJudge();
+
+  /** The oracles know only the records of this client, which never writes them again. */
+  private final ClientLoad load;
+
+  private boolean hasFirstRecords;
   private boolean isEdited;
   private boolean hasReachedServer;
 
@@ -98,6 +108,8 @@ final class EditRun implements MeshListener {
     events = new EventPlayer(env, cluster, edit.cluster(), judges.records());
     faults = new FaultPlayer(env, cluster, events, judges.records());
     log = new EventLogRecorder(env.engine(), store, SimulationEnvironment.CLUSTER);
+    load = newClient(StoredAccounts.NAMESPACE, "load");
+    store.listen(blame);
   }
 
   static Result run(EditCase editCase, int traceKept) {
@@ -122,6 +134,8 @@ final class EditRun implements MeshListener {
   @Override
   public void stopped(Server server) {
     hasReachedServer |= cluster.isHibernationRequested();
+    hasReachedServer |=
+        edit.has(Trait.REMOVES_POD) && !cluster.isDesired(ClusterUnderTest.podOf(server));
     addToStory(Actor.AEROSPIKE, "the server of " + nameOf(server) + " stops");
   }
 
@@ -149,15 +163,19 @@ final class EditRun implements MeshListener {
       env.kubernetes().setAssignsBalancerAddresses(false);
       env.kubernetes().setNodesHaveExternalAddresses(false);
     }
-    // The oracles know only the records of this client, which never writes them again.
-    ClientLoad load =
-        new ClientLoad(env, StoredAccounts.NAMESPACE, /* keys= */ 0, Duration.ZERO, "load");
+    if (edit.has(Trait.REMOVES_POD)) {
+      judges.outages().requireReturnOfRemovedPods();
+    }
     oracles.checkDurability(env, load.client());
     env.operator().start();
     events.apply(edit.initialSpec());
     await(this::hasReachedSpec);
-    load.add(COLD_RECORDS);
-    accounts.openExpiring(cluster.mesh().running().getFirst(), EXPIRING_RECORDS);
+    if (cluster.isInSpec(StoredAccounts.NAMESPACE)) {
+      writeFirstRecords(cluster.mesh().running().getFirst());
+    }
+    if (cluster.isInSpec(Edit.OTHER_NAMESPACE)) {
+      newClient(Edit.OTHER_NAMESPACE, "other load").add(COLD_RECORDS);
+    }
     if (edit.has(Trait.FULL)) {
       BulkFill.to(env, FULL_PERCENT, /* coldStart= */ Duration.ZERO);
     }
@@ -165,6 +183,27 @@ final class EditRun implements MeshListener {
 
     env.kubernetes().store().listen(log);
     cluster.mesh().listen(this);
+  }
+
+  private ClientLoad newClient(String namespace, String random) {
+    return new ClientLoad(env, namespace, /* keys= */ 0, Duration.ZERO, random);
+  }
+
+  private void writeFirstRecords(Server server) {
+    hasFirstRecords = true;
+    load.add(COLD_RECORDS);
+    accounts.openExpiring(server, EXPIRING_RECORDS);
+  }
+
+  /** A client may use an added namespace as soon as the first server offers it. */
+  private void writeToAddedNamespace() {
+    if (isEdited && !hasFirstRecords) {
+      cluster.servingClusters().stream()
+          .flatMap(List::stream)
+          .filter(ClusterUnderTest::hasAccounts)
+          .findFirst()
+          .ifPresent(this::writeFirstRecords);
+    }
   }
 
   private void playEditAndFault() {
@@ -196,6 +235,13 @@ final class EditRun implements MeshListener {
       case END -> {
         apply(edited);
         finishChange();
+        playFault();
+      }
+      case UNOBSERVED_END -> {
+        applyAndAwaitMiddle(edited);
+        stopOperator();
+        await(this::isStable);
+        judges.await(() -> false, NOTICE_SECONDS);
         playFault();
       }
     }
@@ -237,9 +283,24 @@ final class EditRun implements MeshListener {
   private void applyAndAwaitMiddle(boolean edited) {
     cluster.mesh().setMigrationRate(SLOW);
     apply(edited);
+    if (edit.has(edited ? Trait.NEEDS_CONSENT : Trait.REVERT_NEEDS_CONSENT)) {
+      consentOnceAsked();
+    }
     await(() -> hasReachedServer || hasReachedSpec() || judges.isQuietFor(PATIENCE_SECONDS));
+    if (edited && edit.cluster().replicas() == 1) {
+      // The servers accept the new factor some seconds before they begin to copy the records.
+      judges.await(() -> cluster.remainingMigrations() > 0, NOTICE_SECONDS);
+    }
     if (!cluster.isHibernationRequested()) {
       await(() -> judges.isHalfMigrated() || isStable() || judges.isQuiet());
+    }
+  }
+
+  private void consentOnceAsked() {
+    BooleanSupplier isAsked = () -> isSpecObserved() && events.canDo(Advice.CONSENT);
+    await(() -> isAsked.getAsBoolean() || hasReachedServer || judges.isQuietFor(PATIENCE_SECONDS));
+    if (isAsked.getAsBoolean()) {
+      follow(Advice.CONSENT);
     }
   }
 
@@ -248,9 +309,8 @@ final class EditRun implements MeshListener {
       judges.fail(new Failure(Requirement.SEQUENCE_RUNS, "the fault finds no pod"));
       return;
     }
-    if (!editCase.operatorRuns()) {
-      addToStory(Actor.FAULT, "the operator stops");
-      env.operator().stop();
+    if (editCase.operator() != Operator.RUNS) {
+      stopOperator();
     }
     List<Integer> targets = faults.targets(editCase.fault());
     int pod = editCase.hitsLowestPod() ? targets.getFirst() : targets.getLast();
@@ -260,17 +320,32 @@ final class EditRun implements MeshListener {
     judges.eventHappened();
   }
 
+  private void stopOperator() {
+    if (cluster.operatorRuns()) {
+      addToStory(Actor.FAULT, "the operator stops");
+      env.operator().stop();
+    }
+  }
+
+  private void startOperator() {
+    addToStory(Actor.USER, "starts the operator");
+    env.operator().start();
+    judges.eventHappened();
+  }
+
   private void recover() {
+    if (editCase.operator() == Operator.RETURNS) {
+      judges.await(() -> false, OPERATOR_AWAY_SECONDS);
+      startOperator();
+    }
     await(faults::isOver);
     // The migrations that the returning pod causes are slow too.
     await(() -> cluster.haveAllJoined() || judges.isQuiet());
     judges.await(() -> false, NOTICE_SECONDS);
     cluster.mesh().setMigrationRate(MeshSettings.fast().migrationRate());
-    if (!editCase.operatorRuns()) {
+    if (editCase.operator() == Operator.STOPPED) {
       await(() -> isStable() || judges.isQuiet());
-      addToStory(Actor.USER, "starts the operator");
-      env.operator().start();
-      judges.eventHappened();
+      startOperator();
     }
 
     finishChange();
@@ -359,6 +434,7 @@ final class EditRun implements MeshListener {
         .requireDesiredConfig();
     oracles.endedInAnyState();
     failOnViolation(_ -> true);
+    blame.failure().ifPresent(judges::fail);
   }
 
   /** A lesser violation fails the run only at its end, because it could hide a worse one. */
@@ -366,6 +442,7 @@ final class EditRun implements MeshListener {
     return judges.await(
         () -> {
           failOnViolation(OracleViolation::blocksRelease);
+          writeToAddedNamespace();
           return condition.getAsBoolean();
         },
         Judges.LONGEST_WAIT_SECONDS);

@@ -74,7 +74,7 @@ final class EventPlayer {
       case STOP -> cluster.pod(pod).isPresent() && !isStopped;
       case START -> isStopped;
       case CRASH -> cluster.runningServer(pod).isPresent();
-      case LOSE_VOLUME, EMPTY_VOLUME -> cluster.data(pod).isPresent();
+      case LOSE_VOLUME, EMPTY_VOLUME -> cluster.hasData(pod);
       case CUT_OFF ->
           cluster.runningServer(pod).filter(Server::isOpen).isPresent()
               && !cluster.isCutOff(pod)
@@ -152,7 +152,7 @@ final class EventPlayer {
   /** The user gives up only a volume that is out of reach, or that is known to be empty. */
   private List<Integer> missingVolumes(Advice.Offer offer) {
     return offer.pods().stream()
-        .filter(pod -> cluster.stopped().contains(pod) || cluster.data(pod).isEmpty())
+        .filter(pod -> cluster.stopped().contains(pod) || !cluster.hasData(pod))
         .toList();
   }
 

@@ -16,6 +16,8 @@ record Failure(Requirement requirement, String details) {
     SERVICE_RETURNS,
     /** An edit finishes by itself, or after the user has followed the status. */
     EDIT_FINISHES,
+    /** The status does not blame another tool for what the operator has done. */
+    NO_FALSE_BLAME,
     /** No oracle of the random runs reports a violation. */
     ORACLES_PASS,
     /** The events can happen as named, and the simulation throws no exception. */

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 record InitialCluster(int pods, int replicas, boolean shadowFiles) {
   private static final Pattern NAME =
-      Pattern.compile("(\\d) pods?(?: with (\\d) replicas)?( with shadow files)?");
+      Pattern.compile("(\\d) pods?(?: with (\\d) replicas?)?( with shadow files)?");
   private static final int USUAL_REPLICAS = 2;
   private static final String LOCAL = "/opt/aerospike/local";
 
@@ -60,7 +60,8 @@ record InitialCluster(int pods, int replicas, boolean shadowFiles) {
   @Override
   public String toString() {
     return (pods == 1 ? "1 pod" : pods + " pods")
-        + (replicas == USUAL_REPLICAS ? "" : " with " + replicas + " replicas")
+        + (replicas == USUAL_REPLICAS ? "" : " with " + replicas + " replica")
+        + (replicas > USUAL_REPLICAS ? "s" : "")
         + (shadowFiles ? " with shadow files" : "");
   }
 }

@@ -45,7 +45,7 @@ final class Judges {
     this.env = env;
     this.cluster = cluster;
     env.operator().setPollInterval(POLL_INTERVAL);
-    records = new RecordsJudge(cluster, accounts, this::fail);
+    records = new RecordsJudge(cluster, accounts, replicas, this::fail);
     outages = new OutageJudge(cluster, accounts, replicas, this::fail);
   }
 

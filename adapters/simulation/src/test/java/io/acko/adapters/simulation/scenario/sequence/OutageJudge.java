@@ -21,6 +21,9 @@ import java.util.function.Consumer;
  *       observation can rule out that one of them had just joined.
  *   <li>If the operator has been stopped since, none of these pods is absent or erased.
  * </ul>
+ *
+ * <p>After {@link #requireReturnOfRemovedPods}, a pod that a scale-down has removed counts too, as
+ * long as its PVC exists. The operator can bring that pod back, whatever it has observed.
  */
 final class OutageJudge implements MeshListener {
   /** Covers the start of a pod, and the minute in which the kubelet updates a ConfigMap. */
@@ -45,6 +48,11 @@ final class OutageJudge implements MeshListener {
 
   private List<Integer> runningBefore = List.of();
   private boolean operatorWasStopped;
+  private boolean removedPodsMustReturn;
+
+  /** Whether every server has kept several replicas since the last stable cluster. */
+  private boolean isReplicated;
+
   private int stableSeconds;
   private int outageSeconds;
 
@@ -65,7 +73,7 @@ final class OutageJudge implements MeshListener {
   @Override
   public void started(Server server) {
     int pod = ClusterUnderTest.podOf(server);
-    if (cluster.hasMovedToOtherFiles(pod) || ClusterUnderTest.dataFiles(server).isEmpty()) {
+    if (cluster.hasMovedToOtherFiles(pod) || ClusterUnderTest.keepsAccountsInMemory(server)) {
       erased.add(pod);
     }
   }
@@ -76,6 +84,11 @@ final class OutageJudge implements MeshListener {
   void allowWaitForAllPods() {
     operatorWasStopped = true;
     stableSeconds = 0;
+  }
+
+  /** Only for a run with one fault. After several faults, a removed pod may not be enough. */
+  void requireReturnOfRemovedPods() {
+    removedPodsMustReturn = true;
   }
 
   /** Must be called once a second. */
@@ -97,14 +110,19 @@ final class OutageJudge implements MeshListener {
       members.retainAll(holders);
       erased.removeAll(holders);
       operatorWasStopped = false;
+      isReplicated = true;
     }
+    isReplicated &=
+        cluster.mesh().running().stream().allMatch(one -> ClusterUnderTest.factorOf(one) > 1);
 
-    outageSeconds = serving.isEmpty() && couldServe() ? outageSeconds + 1 : 0;
+    boolean isNeedless = serving.isEmpty() && (couldServe() || couldServeWithRemovedPod());
+    outageSeconds = isNeedless ? outageSeconds + 1 : 0;
     if (outageSeconds == LONGEST_OUTAGE_SECONDS) {
+      List<Integer> pods = couldServe() ? present() : presentOrRemoved();
       failures.accept(
           new Failure(
               Requirement.NO_NEEDLESS_OUTAGE,
-              "no cluster serves, although the pods " + present() + " have every record"));
+              "no cluster serves, although the pods " + pods + " have every record"));
     }
   }
 
@@ -112,10 +130,25 @@ final class OutageJudge implements MeshListener {
     List<Integer> present = present();
     long absentHolders = holders.stream().filter(pod -> !present.contains(pod)).count();
     int absentMembers = members.size() - present.size();
+    // A run that begins or ends with one replica has a second replica for some of its time.
+    int copies = Math.max(replicas, isReplicated ? 2 : 1);
     return cluster.operatorRuns()
-        && absentHolders < Math.min(replicas, holders.size())
-        && absentMembers < (operatorWasStopped ? 1 : replicas)
+        && absentHolders < Math.min(copies, holders.size())
+        && absentMembers < (operatorWasStopped ? 1 : copies)
         && accounts.areAllIn(cluster.data(present));
+  }
+
+  private boolean couldServeWithRemovedPod() {
+    return removedPodsMustReturn
+        && cluster.operatorRuns()
+        && cluster.pods().stream().anyMatch(cluster::canBeBroughtBack)
+        && accounts.areAllIn(cluster.data(presentOrRemoved()));
+  }
+
+  private List<Integer> presentOrRemoved() {
+    return cluster.pods().stream()
+        .filter(pod -> cluster.canJoin(pod) || cluster.canBeBroughtBack(pod))
+        .toList();
   }
 
   private List<Integer> present() {

@@ -31,15 +31,21 @@ import java.util.function.Consumer;
  *       operator can report this only if it runs during the split.
  *   <li>While the operator is stopped, a pod joins or returns, or at most half of the pods serve.
  *   <li>A volume is erased while a restarted pod catches up, and the servers drop recent writes.
+ *   <li>The servers keep one replica, so they have no minimum, and they serve while a fault keeps a
+ *       pod away. The operator can report this only if it sees that cluster.
  * </ul>
  *
  * <p>Consent allows the operator to erase a volume only if it names that loss. It never allows a
- * cluster to serve without a stored record. Only the user's own {@code min-cluster-size} allows
- * that.
+ * cluster with several replicas to serve without a stored record. Only the user's own {@code
+ * min-cluster-size} allows that. A server may start without an Aerospike namespace in which its pod
+ * has records only if the user has given up that namespace.
  */
 final class RecordsJudge implements MeshListener {
   private static final Set<Reason> REPORTS =
       Set.of(Reason.RECORDS_MAY_BE_LOST, Reason.RECORDS_MAY_BE_OVERWRITTEN);
+
+  /** A running operator observes the cluster at least once within this time. */
+  private static final int OBSERVATION_SECONDS = 15;
 
   /** How the judge treats the destruction of a record. */
   enum Verdict {
@@ -50,6 +56,7 @@ final class RecordsJudge implements MeshListener {
 
   private final ClusterUnderTest cluster;
   private final StoredAccounts accounts;
+  private final int replicas;
   private final Consumer<Failure> failures;
 
   /** The verdict on the records that are lost with a volume, by the UID of its PVC. */
@@ -70,6 +77,18 @@ final class RecordsJudge implements MeshListener {
   /** The pods whose server a fault is about to kill. */
   private final Set<Integer> crashed = new TreeSet<>();
 
+  /** The pods that a fault has hit, and that have not been in a serving cluster since. */
+  private final Set<Integer> failed = new TreeSet<>();
+
+  /** The entries of every consent that the user gave after removing a namespace from the spec. */
+  private final Set<String> givenUp = new TreeSet<>();
+
+  /** What the present cluster has overwritten because it has one replica and no minimum. */
+  private Optional<String> overwrittenWithoutMinimum = Optional.empty();
+
+  /** For how long the operator could see the cluster that has done so. */
+  private int observedSeconds;
+
   private AcceptedLosses accepted = AcceptedLosses.none(StoredAccounts.NAMESPACE);
   private Optional<Verdict> recentErasure = Optional.empty();
   private boolean ownMinimum;
@@ -79,7 +98,14 @@ final class RecordsJudge implements MeshListener {
   private Optional<String> unreported = Optional.empty();
   private int unreportedRecentWrites;
 
-  RecordsJudge(ClusterUnderTest cluster, StoredAccounts accounts, Consumer<Failure> failures) {
+  /**
+   * Creates a judge.
+   *
+   * @param replicas the lowest replication factor that the user chooses during the run
+   */
+  RecordsJudge(
+      ClusterUnderTest cluster, StoredAccounts accounts, int replicas, Consumer<Failure> failures) {
+    this.replicas = replicas;
     this.cluster = cluster;
     this.accounts = accounts;
     this.failures = failures;
@@ -92,16 +118,22 @@ final class RecordsJudge implements MeshListener {
 
   void faultRemoves(int pod) {
     removedByFault.add(pod);
+    failed.add(pod);
   }
 
   void faultKills(int pod) {
     crashed.add(pod);
+    failed.add(pod);
   }
 
   void userAccepts(AcceptedLosses losses) {
     accepted = losses;
     if (losses.evictions()) {
       accounts.removeExpiring();
+    }
+    losses.entries().stream().filter(entry -> !cluster.isInSpec(entry)).forEach(givenUp::add);
+    if (losses.discardedRecords() && !cluster.isInSpec(StoredAccounts.NAMESPACE)) {
+      accounts.removeAll();
     }
   }
 
@@ -143,13 +175,28 @@ final class RecordsJudge implements MeshListener {
     if (cluster.hasMovedToOtherFiles(pod)) {
       judgeLostStorage(pod, "were left in a file that the pod " + pod + " no longer uses", byFault);
     }
+    judgeRemovedNamespaces(server);
+  }
+
+  private void judgeRemovedNamespaces(Server server) {
+    int pod = ClusterUnderTest.podOf(server);
+    for (NodeNamespace data : cluster.mesh().data()) {
+      String name = data.namespace();
+      if (server.nodeNamespace(name).isEmpty()
+          && ClusterUnderTest.podOf((Server) data.node()) == pod) {
+        judge(
+            data.objects().all(),
+            "of the namespace " + name + " were removed from the pod " + pod,
+            givenUp.contains(name) ? Verdict.ALLOWED : Verdict.FORBIDDEN);
+      }
+    }
   }
 
   @Override
   public void stopped(Server server) {
     int pod = ClusterUnderTest.podOf(server);
     boolean byFault = crashed.remove(pod) || removedByFault.contains(pod);
-    if (ClusterUnderTest.dataFiles(server).isEmpty()) {
+    if (ClusterUnderTest.keepsAccountsInMemory(server)) {
       judgeLostStorage(pod, "were only in the memory of the pod " + pod, byFault);
     }
   }
@@ -167,12 +214,12 @@ final class RecordsJudge implements MeshListener {
   public void isolated(Server server) {
     int size =
         server.clusterView().size() > 0 ? server.clusterView().size() : cluster.pods().size();
-    bothSidesMayServe |= size <= server.setting(StoredAccounts.NAMESPACE, "replication-factor");
+    bothSidesMayServe |= size <= ClusterUnderTest.factorOf(server);
   }
 
   @Override
   public void erased(String volume, List<NodeNamespace> data) {
-    if (!data.isEmpty()) {
+    if (data.stream().anyMatch(one -> one.namespace().equals(StoredAccounts.NAMESPACE))) {
       recentErasure = Optional.ofNullable(erasures.get(volume));
       if (splitWithoutOperator) {
         // The writes of one side are lost, and no later observation shows that there was a split.
@@ -199,8 +246,10 @@ final class RecordsJudge implements MeshListener {
             && serving.stream().anyMatch(members -> 2 * members.size() <= cluster.pods().size());
     visited.retainAll(serving);
     serving.stream().filter(members -> !visited.contains(members)).forEach(this::visit);
+    requireReportOnceObserved(serving);
     if (cluster.status().problems().stream().anyMatch(one -> REPORTS.contains(one.reason()))) {
       unreported = Optional.empty();
+      overwrittenWithoutMinimum = Optional.empty();
       unreportedRecentWrites = 0;
     }
     if (cluster.status().problem(Reason.RECENT_WRITES_MAY_BE_LOST).isPresent()) {
@@ -209,15 +258,47 @@ final class RecordsJudge implements MeshListener {
   }
 
   private void visit(List<Server> members) {
-    abandoned.removeAll(ClusterUnderTest.podsOf(members));
+    List<Integer> pods = ClusterUnderTest.podsOf(members);
+    abandoned.removeAll(pods);
+    failed.removeIf(pod -> pods.contains(pod) && !removedByFault.contains(pod));
     judgeDroppedRecords();
-    judge(
-        accounts.overwriteMissing(members),
-        "were overwritten by the cluster of the pods " + ClusterUnderTest.podsOf(members),
-        ofIncompleteCluster());
-    // A full cluster refuses writes, so the client would try in vain every second.
-    if (members.stream().anyMatch(RecordsJudge::isFull) || accounts.open(members.getFirst())) {
+    List<Server> withAccounts = members.stream().filter(ClusterUnderTest::hasAccounts).toList();
+    if (withAccounts.isEmpty()) {
+      return;
+    }
+    judgeOverwritten(accounts.overwriteMissing(withAccounts), withAccounts);
+    // A full cluster refuses writes, so the client would try in vain every second. The user stores
+    // nothing new in a namespace after removing it from the spec.
+    if (members.stream().anyMatch(RecordsJudge::isFull)
+        || !cluster.isInSpec(StoredAccounts.NAMESPACE)
+        || accounts.open(withAccounts.getFirst())) {
       visited.add(members);
+    }
+  }
+
+  private void judgeOverwritten(int destroyed, List<Server> members) {
+    String how = "were overwritten by the cluster of the pods " + ClusterUnderTest.podsOf(members);
+    boolean hasOneReplica =
+        replicas == 1 && members.stream().allMatch(one -> ClusterUnderTest.factorOf(one) == 1);
+    if (destroyed > 0 && hasOneReplica && !failed.isEmpty()) {
+      overwrittenWithoutMinimum = Optional.of(destroyed + " records " + how);
+      observedSeconds = 0;
+    } else {
+      judge(
+          destroyed,
+          how,
+          hasOneReplica && accepted.updates() ? Verdict.ALLOWED : ofIncompleteCluster());
+    }
+  }
+
+  /** A cluster without a minimum needs a report only if the operator had time to see it serve. */
+  private void requireReportOnceObserved(List<List<Server>> serving) {
+    if (failed.isEmpty()) {
+      overwrittenWithoutMinimum = Optional.empty();
+    }
+    observedSeconds = cluster.operatorRuns() && !serving.isEmpty() ? observedSeconds + 1 : 0;
+    if (observedSeconds >= OBSERVATION_SECONDS) {
+      unreported = unreported.or(() -> overwrittenWithoutMinimum);
     }
   }
 

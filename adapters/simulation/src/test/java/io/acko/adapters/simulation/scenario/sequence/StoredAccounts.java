@@ -84,6 +84,11 @@ final class StoredAccounts {
     intact.removeIf(key -> key.startsWith(EXPIRING));
   }
 
+  /** Stops checking all accounts that were opened so far. */
+  void removeAll() {
+    intact.clear();
+  }
+
   /** Updates the accounts that no member of a cluster has, and returns how many it destroyed. */
   int overwriteMissing(List<Server> members) {
     DataPath path = path(members.getFirst());
