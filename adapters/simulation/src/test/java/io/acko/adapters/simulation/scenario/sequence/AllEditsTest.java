@@ -35,7 +35,15 @@ class AllEditsTest {
           "raise the eviction threshold .*, after the end, crash of the lowest pod, .*",
           "revert: grow a full cluster .*, after the end, crash of the lowest pod, operator runs",
           "add external access that gets no address, after the end, crash of the lowest pod, operator runs",
-          "use the room of a volume .*, after the end, crash of the lowest pod, operator runs");
+          "use the room of a volume .*, after the end, crash of the lowest pod, operator runs",
+          "scale down, in the middle, long power loss of the lowest pod, operator (runs|returns)",
+          "scale down, in the middle, replaced machine and volume of the lowest pod, operator runs",
+          "scale down, after unobserved migrations, long power loss of the lowest pod, operator returns",
+          "scale down, after unobserved migrations, emptied volume of the lowest pod, operator stopped",
+          "revert early: scale down, at the start, replaced machine of the lowest pod, operator runs",
+          "add a namespace, in the middle, (long power loss|emptied volume) of the highest pod, operator runs",
+          "(revert: add|remove) a namespace, at the start, deletion of the lowest pod, operator runs",
+          "raise the factor from 1, (just before|in the middle), long power loss of the lowest pod, operator runs");
 
   @Test
   void everyEditSurvivesEveryFault() {
