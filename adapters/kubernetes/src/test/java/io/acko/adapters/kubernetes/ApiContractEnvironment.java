@@ -6,13 +6,13 @@ import io.acko.adapters.contracts.ContractEnvironment;
 import io.acko.adapters.contracts.RecordedEvent;
 import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.mapping.ClusterMapping;
+import io.acko.adapters.crd.mapping.PodMapping;
 import io.acko.adapters.crd.mapping.StatusMapping;
 import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.ApiResponse;
 import io.acko.adapters.kubernetes.client.ApiResponse.Accepted;
 import io.acko.adapters.kubernetes.client.RestClient;
 import io.acko.adapters.kubernetes.read.ControllingOwner;
-import io.acko.adapters.kubernetes.read.PodMapper;
 import io.acko.adapters.testkit.cluster.CrdStatus;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.ScratchNamespace;
@@ -251,7 +251,7 @@ public final class ApiContractEnvironment implements ContractEnvironment, AutoCl
 
   @Override
   public boolean isReadinessGateTrue(ClusterKey key, String pod) {
-    return PodMapper.of(client.pods().inNamespace(key.namespace()).withName(pod).require())
+    return PodMapping.read(client.pods().inNamespace(key.namespace()).withName(pod).require())
         .readiness()
         .gateSatisfied();
   }

@@ -3,8 +3,8 @@ package io.acko.adapters.kubernetes.informer;
 import io.acko.adapters.crd.mapping.BackupMapping;
 import io.acko.adapters.crd.mapping.ClusterMapping;
 import io.acko.adapters.crd.mapping.JsonConverter;
+import io.acko.adapters.crd.mapping.PodMapping;
 import io.acko.adapters.kubernetes.read.ControllingOwner;
-import io.acko.adapters.kubernetes.read.PodMapper;
 import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
@@ -50,7 +50,7 @@ public final class ConversionCache {
   }
 
   public ObservedPod pod(Pod pod) {
-    return once(pod, ObservedPod.class, () -> PodMapper.of(pod));
+    return once(pod, ObservedPod.class, () -> PodMapping.read(pod));
   }
 
   private <T> T once(HasMetadata object, Class<T> type, Supplier<T> conversion) {

@@ -1,6 +1,7 @@
 package io.acko.adapters.kubernetes.informer;
 
-import io.acko.adapters.kubernetes.read.PodMapper;
+import io.acko.adapters.crd.mapping.PodMapping;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Member;
@@ -26,12 +27,14 @@ final class RecentDeletions {
     if (after.getMetadata().getDeletionTimestamp() == null) {
       return;
     }
-    if (PodMapper.isEvicted(after)) {
-      remember(evicted, after);
+    ObservedPod pod = PodMapping.read(after);
+    if (pod.readiness().evicted()) {
+      remember(evicted, pod);
     }
+    boolean isKilled = pod.forceDeleted() && !pod.server().isKnownToBeDown();
     // The kubelet ends every graceful deletion with a forced one, so only the first request counts.
-    if (before.getMetadata().getDeletionTimestamp() == null && PodMapper.isKilled(after)) {
-      remember(forced, after);
+    if (before.getMetadata().getDeletionTimestamp() == null && isKilled) {
+      remember(forced, pod);
     }
   }
 
@@ -45,8 +48,8 @@ final class RecentDeletions {
     return membersOf(status, forced);
   }
 
-  private static void remember(SequencedSet<Uid> pods, Pod pod) {
-    pods.add(new Uid(pod.getMetadata().getUid()));
+  private static void remember(SequencedSet<Uid> pods, ObservedPod pod) {
+    pods.add(pod.uid());
     if (pods.size() > CAPACITY) {
       pods.removeFirst();
     }

@@ -3,6 +3,7 @@ package io.acko.adapters.kubernetes.read;
 import io.acko.adapters.crd.mapping.BackupMapping;
 import io.acko.adapters.crd.mapping.ClusterMapping;
 import io.acko.adapters.crd.mapping.JsonConverter;
+import io.acko.adapters.crd.mapping.PodMapping;
 import io.acko.adapters.kubernetes.client.ApiPath;
 import io.acko.adapters.kubernetes.client.UncachedReader;
 import io.acko.application.port.kubernetes.ClusterObserver;
@@ -142,7 +143,7 @@ public final class ListingClusterObserver implements ClusterObserver {
     return items(lists, ObjectKind.POD).stream()
         .filter(pod -> owners.contains(ControllingOwner.uid(pod)))
         .map(pod -> JsonConverter.toModel(pod, Pod.class))
-        .map(PodMapper::of)
+        .map(PodMapping::read)
         .sorted(Comparator.comparing(ObservedPod::name))
         .toList();
   }

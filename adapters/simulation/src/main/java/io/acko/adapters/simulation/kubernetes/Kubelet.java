@@ -2,7 +2,6 @@ package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
-import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.MigrationAgent;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.StartupFiles;
@@ -29,7 +28,6 @@ final class Kubelet implements StoreChange.Listener {
   private static final Duration JOIN_PROBE_PERIOD = Duration.ofSeconds(2);
   private static final Duration NODE_GRACE_PERIOD = Duration.ofSeconds(40);
   private static final Duration INIT_POLL_INTERVAL = Duration.ofSeconds(2);
-  private static final int DEFAULT_GRACE = 30;
 
   /** A server stops by itself, so it does not use up a grace period of hours. */
   private static final int LONGEST_END_SECONDS = 600;
@@ -419,11 +417,7 @@ final class Kubelet implements StoreChange.Listener {
    */
   private void end(StoredObject pod) {
     if (ending.add(pod.uid().text())) {
-      int grace =
-          pod.spec()
-              .get("terminationGracePeriodSeconds")
-              .flatMap(JsonValue::asInteger)
-              .orElse(DEFAULT_GRACE);
+      int grace = pod.gracePeriodSeconds();
       Duration most =
           pod.pod().running()
               ? Duration.ofSeconds(Math.clamp(grace, 1, LONGEST_END_SECONDS))

@@ -244,10 +244,28 @@ public final class ObjectStore {
         : accept(StoreChange.Kind.MODIFIED, by, live, live.deleted(engine.now(), ++version));
   }
 
-  /** Deletes a pod with a grace period of zero, so without waiting for its kubelet. */
+  /**
+   * Deletes a pod with a grace period of zero, so without waiting for its kubelet. Only a finalizer
+   * keeps the pod. If the pod was terminating already, a watch sees its grace period drop to zero
+   * before the pod disappears.
+   */
   public WriteResponse deleteByForce(StoreWriter by, ObjectKey key, WriteCondition expected) {
     Optional<Rejected> rejection = rejection(key, expected);
-    return rejection.isPresent() ? rejection.get() : remove(by, get(key).orElseThrow());
+    if (rejection.isPresent()) {
+      return rejection.get();
+    }
+    StoredObject live = get(key).orElseThrow();
+    boolean held = !live.finalizers().isEmpty();
+    // A simulated server stops cleanly once its pod is terminating, but this one must be killed.
+    if (!held && !live.terminating()) {
+      return remove(by, live);
+    }
+    if (live.body().map("metadata").has("deletionGracePeriodSeconds", "0")) {
+      return held ? new Accepted(live, /* changed= */ false) : remove(by, live);
+    }
+    Accepted marked =
+        accept(StoreChange.Kind.MODIFIED, by, live, live.deletedByForce(engine.now(), ++version));
+    return held ? marked : get(key).map(latest -> remove(by, latest)).orElse(marked);
   }
 
   /** Removes a pod whose containers have terminated. */

@@ -32,12 +32,14 @@ public final class StoredObject {
   /** The name of a Secret, ConfigMap, service account or priority class that does not exist. */
   public static final String ABSENT = "absent";
 
+  private static final int DEFAULT_GRACE_PERIOD_SECONDS = 30;
+
   private final ObjectKey key;
   private final Uid uid;
   private final Instant createdAt;
   private final long version;
   private final long generation;
-  private final Optional<Instant> deletedAt;
+  private final Optional<Deletion> deletion;
   private final JsonObject written;
   private final FieldOwners owners;
   private final ObjectStatus status;
@@ -51,7 +53,7 @@ public final class StoredObject {
       Instant createdAt,
       long version,
       long generation,
-      Optional<Instant> deletedAt,
+      Optional<Deletion> deletion,
       JsonObject written,
       FieldOwners owners,
       ObjectStatus status) {
@@ -60,7 +62,7 @@ public final class StoredObject {
     this.createdAt = createdAt;
     this.version = version;
     this.generation = generation;
-    this.deletedAt = deletedAt;
+    this.deletion = deletion;
     this.written = written;
     this.owners = owners;
     this.status = status;
@@ -77,7 +79,7 @@ public final class StoredObject {
 
   StoredObject ownedBy(FieldOwners known) {
     return new StoredObject(
-        key, uid, createdAt, version, generation, deletedAt, written, known, status);
+        key, uid, createdAt, version, generation, deletion, written, known, status);
   }
 
   /** Returns the object with new content. Here and below, {@code at} is the new resourceVersion. */
@@ -89,19 +91,35 @@ public final class StoredObject {
         createdAt,
         at,
         specChanged ? counted() : generation,
-        deletedAt,
+        deletion,
         next,
         owners,
         status);
   }
 
   StoredObject withStatus(ObjectStatus next, long at) {
-    return new StoredObject(key, uid, createdAt, at, generation, deletedAt, written, owners, next);
+    return new StoredObject(key, uid, createdAt, at, generation, deletion, written, owners, next);
   }
 
+  /** Returns the object as terminating. */
   StoredObject deleted(Instant when, long at) {
+    return deleted(new Deletion(when, gracePeriodSeconds()), at);
+  }
+
+  /** Returns the object as terminating without a grace period, even if it has had one before. */
+  StoredObject deletedByForce(Instant when, long at) {
+    return deleted(new Deletion(deletedAt().orElse(when), 0), at);
+  }
+
+  private StoredObject deleted(Deletion next, long at) {
+    long counted = terminating() ? generation : counted();
     return new StoredObject(
-        key, uid, createdAt, at, counted(), Optional.of(when), written, owners, status);
+        key, uid, createdAt, at, counted, Optional.of(next), written, owners, status);
+  }
+
+  /** Returns how long this pod may take to stop after a normal deletion. */
+  int gracePeriodSeconds() {
+    return spec().integer("terminationGracePeriodSeconds").orElse(DEFAULT_GRACE_PERIOD_SECONDS);
   }
 
   /** Returns the next generation, or 0 for kinds without a generation. */
@@ -110,8 +128,7 @@ public final class StoredObject {
   }
 
   StoredObject atVersion(long at) {
-    return new StoredObject(
-        key, uid, createdAt, at, generation, deletedAt, written, owners, status);
+    return new StoredObject(key, uid, createdAt, at, generation, deletion, written, owners, status);
   }
 
   public ObjectKey key() {
@@ -140,11 +157,11 @@ public final class StoredObject {
   }
 
   public boolean terminating() {
-    return deletedAt.isPresent();
+    return deletion.isPresent();
   }
 
   public Optional<Instant> deletedAt() {
-    return deletedAt;
+    return deletion.map(Deletion::requestedAt);
   }
 
   public JsonObject written() {
@@ -224,8 +241,14 @@ public final class StoredObject {
         metadata()
             .with("uid", JsonValue.of(uid.text()))
             .with("resourceVersion", JsonValue.of(Long.toString(version)));
-    if (deletedAt.isPresent()) {
-      metadata = metadata.with("deletionTimestamp", JsonValue.of(deletedAt.get().toString()));
+    if (deletion.isPresent()) {
+      metadata =
+          metadata.with("deletionTimestamp", JsonValue.of(deletion.get().requestedAt().toString()));
+      if (key.kind().equals(Kinds.POD)) {
+        metadata =
+            metadata.with(
+                "deletionGracePeriodSeconds", JsonValue.of(deletion.get().gracePeriodSeconds()));
+      }
     }
     if (Kinds.WITH_CREATION_TIME.contains(key.kind())) {
       metadata = metadata.with("creationTimestamp", JsonValue.of(createdAt.toString()));
@@ -297,4 +320,7 @@ public final class StoredObject {
         && spec().text("restartPolicy").equals(Optional.of("Never"))
         && label(ObjectNames.INSTANCE_LABEL).isEmpty();
   }
+
+  /** A requested deletion. Its grace period has a meaning only for a pod. */
+  private record Deletion(Instant requestedAt, int gracePeriodSeconds) {}
 }

@@ -1,9 +1,11 @@
 package io.acko.adapters.simulation.operator;
 
+import io.acko.adapters.crd.mapping.PodMapping;
 import io.acko.adapters.simulation.kubernetes.Informers;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.PodSerializer;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.port.kubernetes.ClusterObserver;
@@ -33,6 +35,7 @@ import java.util.stream.Stream;
 final class CachedClusterObserver implements ClusterObserver {
   private static final Function<StoredObject, ClusterResource> RESOURCE =
       CachedClusterObserver::resource;
+  private static final Function<StoredObject, ObservedPod> POD = CachedClusterObserver::pod;
 
   private final Informers caches;
   private final SimulatedKubernetes kubernetes;
@@ -67,9 +70,9 @@ final class CachedClusterObserver implements ClusterObserver {
     List<ObservedPod> preflight = new ArrayList<>();
     for (StoredObject pod : caches.list(Kinds.POD)) {
       if (isOfOneOf(objects, pod)) {
-        pods.add(StoredPodMapper.of(pod));
+        pods.add(pod.as(POD));
       } else if (belongs(pod, stored)) {
-        preflight.add(StoredPodMapper.of(pod));
+        preflight.add(pod.as(POD));
       }
     }
     TreeMap<String, Reading<KubernetesNodeAddresses>> hosts = new TreeMap<>();
@@ -129,6 +132,10 @@ final class CachedClusterObserver implements ClusterObserver {
   private static ObservedObject observed(ObjectRef ref, StoredObject part) {
     return new ObservedObject(
         ref, part.uid(), part.resourceVersion(), part.owner(), part.terminating(), part.body());
+  }
+
+  private static ObservedPod pod(StoredObject stored) {
+    return PodMapping.read(PodSerializer.of(stored));
   }
 
   static ClusterResource resource(StoredObject stored) {

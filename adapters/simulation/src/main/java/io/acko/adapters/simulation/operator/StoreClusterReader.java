@@ -67,8 +67,9 @@ final class StoreClusterReader implements ClusterReader {
     for (StoredObject pod : store.list(Kinds.POD)) {
       Map<String, String> labels = pod.metadata().map("labels").texts();
       if (pod.key().namespace().equals(key.namespace())
-          && labels.entrySet().containsAll(new ObjectNames(key).selector().entrySet())) {
-        StoredPodMapper.of(pod).nodeName().ifPresent(node -> nodes.put(pod.key().name(), node));
+          && labels.entrySet().containsAll(new ObjectNames(key).selector().entrySet())
+          && !pod.pod().node().isEmpty()) {
+        nodes.put(pod.key().name(), pod.pod().node());
       }
     }
     return new Reading.Known<>(nodes);

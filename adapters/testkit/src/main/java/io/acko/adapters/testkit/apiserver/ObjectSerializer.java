@@ -1,17 +1,22 @@
 package io.acko.adapters.testkit.apiserver;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.acko.adapters.crd.mapping.StatusMapping;
 import io.acko.adapters.simulation.engine.VirtualClock;
 import io.acko.adapters.simulation.kubernetes.EvictionApi;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStatus;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.PodSerializer;
 import io.acko.adapters.simulation.kubernetes.PodState;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.status.ClusterStatus;
+import java.time.temporal.ChronoUnit;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,6 +36,9 @@ final class ObjectSerializer {
   /** The default of a cluster's status in the CRD. */
   private static final JsonObject DEFAULT_STATUS =
       JsonObject.build().put("observedGeneration", 0).build();
+
+  /** The resolution of Kubernetes timestamps. */
+  private static final ChronoUnit TIME_RESOLUTION = ChronoUnit.SECONDS;
 
   private final ObjectStore store;
 
@@ -71,7 +79,10 @@ final class ObjectSerializer {
             : full.with("namespace", JsonValue.of(stored.key().namespace()));
     return stored
         .deletedAt()
-        .map(at -> placed.with("deletionTimestamp", JsonValue.of(PodStatusSerializer.time(at))))
+        .map(
+            at ->
+                placed.with(
+                    "deletionTimestamp", JsonValue.of(at.truncatedTo(TIME_RESOLUTION).toString())))
         .orElse(placed);
   }
 
@@ -96,7 +107,7 @@ final class ObjectSerializer {
       case ObjectStatus.OfCluster(var status) ->
           status.equals(ClusterStatus.NONE) ? DEFAULT_STATUS : StatusMapping.write(status);
       case ObjectStatus.Fields(var fields) -> fields;
-      case PodState state -> PodStatusSerializer.of(state);
+      case PodState _ -> PodSerializer.status(stored, TIME_RESOLUTION);
     };
   }
 
@@ -148,7 +159,8 @@ final class ObjectSerializer {
     }
     JsonObject data = body.map("data");
     for (var entry : texts.texts().entrySet()) {
-      data = data.with(entry.getKey(), JsonValue.of(PodStatusSerializer.base64(entry.getValue())));
+      String encoded = Base64.getEncoder().encodeToString(entry.getValue().getBytes(UTF_8));
+      data = data.with(entry.getKey(), JsonValue.of(encoded));
     }
     return body.without("stringData").with("data", data);
   }

@@ -228,10 +228,10 @@ final class WriteHandler {
     }
     if (kind.equals(Kinds.POD) && request.mediaType().startsWith(STRATEGIC)) {
       // This write comes from the owner of the readiness gate, not from a kubelet.
-      return live.pod().gated(PodStatusSerializer.isGateOpen(status));
+      return live.pod().gated(PodStatusParser.isGateOpen(status));
     }
     return kind.equals(Kinds.POD)
-        ? PodStatusSerializer.read(live.pod(), status)
+        ? PodStatusParser.read(live.pod(), status)
         : new ObjectStatus.Fields(status);
   }
 

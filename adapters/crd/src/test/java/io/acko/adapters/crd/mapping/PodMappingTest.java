@@ -1,4 +1,4 @@
-package io.acko.adapters.kubernetes.read;
+package io.acko.adapters.crd.mapping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class PodMapperTest {
+class PodMappingTest {
   private static final KubernetesSerialization YAML = new KubernetesSerialization();
 
   private static final String POD =
@@ -206,7 +206,7 @@ class PodMapperTest {
             "annotations: {acko.io/volume-init-id: m, acko.io/volume-init-command: prep, ");
     String status = "status: {phase: Pending, initContainerStatuses: " + containers + "}\n";
 
-    assertThat(PodMapper.of(YAML.unmarshal(marked + status, Pod.class)).volumes())
+    assertThat(PodMapping.read(YAML.unmarshal(marked + status, Pod.class)).volumes())
         .contains(new ObservedVolumeInit("m", "prep", carriedOut, Optional.empty()));
     assertThat(read(status).volumes()).isEmpty();
   }
@@ -226,7 +226,7 @@ class PodMapperTest {
     Pod pod = YAML.unmarshal(POD + status, Pod.class);
     pod.getMetadata().getAnnotations().put("acko.io/dynamic-config-run-id", changedIn);
 
-    assertThat(PodMapper.of(pod).revision().configHash()).isEqualTo(hash);
+    assertThat(PodMapping.read(pod).revision().configHash()).isEqualTo(hash);
   }
 
   @Test
@@ -259,7 +259,7 @@ class PodMapperTest {
         "status: {phase: Running, conditions: [{type: Ready, status: \"False\"}, {type:"
             + " ContainersReady, status: \"True\"}], containerStatuses: [{name: aerospike-server,"
             + " ready: true, state: {running: {}}}]}\n";
-    assertThat(PodMapper.of(YAML.unmarshal(gated + status, Pod.class)).server())
+    assertThat(PodMapping.read(YAML.unmarshal(gated + status, Pod.class)).server())
         .isEqualTo(ServerContainerState.READY);
   }
 
@@ -282,7 +282,7 @@ class PodMapperTest {
             + " \"2026-01-02T%sZ\"}], containerStatuses: [{name: aerospike-server, ready: true,"
             + " state: {running: {}}}]}\n";
     ObservedPod pod =
-        PodMapper.of(YAML.unmarshal(gated + status.formatted(ready, gate), Pod.class));
+        PodMapping.read(YAML.unmarshal(gated + status.formatted(ready, gate), Pod.class));
     assertThat(pod.server()).isEqualTo(desired);
     assertThat(pod.readiness().hasGate()).isTrue();
   }
@@ -298,7 +298,7 @@ class PodMapperTest {
   @Test
   void mapsMinimalPod() {
     ObservedPod pod =
-        PodMapper.of(
+        PodMapping.read(
             YAML.unmarshal(
                 "kind: Pod\nmetadata: {name: p, uid: u, resourceVersion: '1'}", Pod.class));
 
@@ -313,7 +313,7 @@ class PodMapperTest {
     Pod pod = YAML.unmarshal(POD, Pod.class);
     pod.getMetadata().setDeletionTimestamp("2026-01-02T03:04:05Z");
 
-    assertThat(PodMapper.of(pod).terminating()).isTrue();
+    assertThat(PodMapping.read(pod).terminating()).isTrue();
   }
 
   @ParameterizedTest
@@ -323,7 +323,7 @@ class PodMapperTest {
     pod.getMetadata().setDeletionTimestamp("2026-01-02T03:04:05Z");
     pod.getMetadata().setDeletionGracePeriodSeconds(seconds);
 
-    assertThat(PodMapper.of(pod).forceDeleted()).isEqualTo(forceDeleted);
+    assertThat(PodMapping.read(pod).forceDeleted()).isEqualTo(forceDeleted);
   }
 
   @ParameterizedTest
@@ -441,7 +441,7 @@ class PodMapperTest {
   }
 
   private static ObservedPod read(String status) {
-    return PodMapper.of(YAML.unmarshal(POD + status, Pod.class));
+    return PodMapping.read(YAML.unmarshal(POD + status, Pod.class));
   }
 
   @ParameterizedTest
@@ -450,6 +450,6 @@ class PodMapperTest {
     Pod pod = YAML.unmarshal(POD, Pod.class);
     pod.getMetadata().setAnnotations(Map.of(ObjectNames.MIGRATION_HOLD, annotation));
 
-    assertThat(PodMapper.of(pod).migrationHold()).contains(Duration.ofSeconds(seconds));
+    assertThat(PodMapping.read(pod).migrationHold()).contains(Duration.ofSeconds(seconds));
   }
 }
