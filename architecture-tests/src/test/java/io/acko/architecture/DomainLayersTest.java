@@ -20,6 +20,7 @@ class DomainLayersTest {
           "json",
           "failure",
           "breaker",
+          "placement",
           "spec",
           "status",
           "aerospike",

@@ -30,6 +30,7 @@ import io.acko.domain.observation.SchedulingRoom;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.ServiceState;
 import io.acko.domain.observation.UnwatchedResources;
+import io.acko.domain.placement.Placements;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileResult;
 import io.acko.domain.plan.StepOutcome;
@@ -54,8 +55,10 @@ import io.acko.domain.state.topology.PodSpecHash;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.NamespaceHistory;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.StableClusterSnapshot;
+import io.acko.domain.status.Store;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -442,7 +445,7 @@ public final class TestCluster {
 
   /** Records the present pods, containers and PVCs, as a reconcile does before any check. */
   public TestCluster withHistoryUpdated() {
-    return operatorState(DisruptionStateTracker.update(observed(), now()));
+    return operatorState(DisruptionStateTracker.update(observed(), now()).operatorState());
   }
 
   public static TestCluster stable(int size) {
@@ -672,9 +675,25 @@ public final class TestCluster {
     SortedMap<String, Uid> members = new TreeMap<>(before.pods());
     members.remove(set + "-" + count);
     StableClusterSnapshot after =
-        new StableClusterSnapshot(before.clusterKey(), members, before.since(), before.storage());
+        new StableClusterSnapshot(
+            before.clusterKey(), members, before.since(), before.replicas(), before.containers());
+    SortedMap<String, NamespaceHistory> namespaces = new TreeMap<>();
+    before
+        .replicas()
+        .forEach(
+            (name, copies) -> {
+              SortedMap<String, Store> stores =
+                  new TreeMap<>(safety().records().of(name).orElseThrow().history().stores());
+              stores.keySet().retainAll(members.keySet());
+              Placements placements = Placements.of(List.copyOf(members.keySet()), copies);
+              namespaces.put(
+                  name,
+                  new NamespaceHistory(before.clusterKey(), before.since(), placements, stores));
+            });
     return replicas(set, count)
-        .operatorState(operatorState().withDisruption(state -> state.withStable(after)));
+        .operatorState(
+            operatorState()
+                .withDisruption(state -> state.withStable(after).withNamespaces(namespaces)));
   }
 
   public TestCluster annotate(String name, String value) {

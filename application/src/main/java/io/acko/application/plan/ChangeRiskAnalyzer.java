@@ -5,7 +5,6 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.ChangeImpact;
 import io.acko.domain.aerospike.diff.ConfigChangeSet;
 import io.acko.domain.aerospike.diff.ParameterChange;
-import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
@@ -158,7 +157,7 @@ public final class ChangeRiskAnalyzer {
     if (restarted.isEmpty()) {
       return;
     }
-    Optional<String> cause = RecordHolders.lossBySpec(before, desired, names, namespace);
+    Optional<String> cause = NonPersistentNamespaces.lossBySpec(before, desired, names, namespace);
     if (cause.isPresent()) {
       addDataRisk(
           namespace,
@@ -186,7 +185,7 @@ public final class ChangeRiskAnalyzer {
     addDataRisk(
         namespace,
         "drops to replication factor 1: "
-            + (RecordHolders.lossBySpec(desired, desired, names, namespace).isEmpty()
+            + (NonPersistentNamespaces.lossBySpec(desired, desired, names, namespace).isEmpty()
                 ? "a pod's records are unavailable while it is down, and lost if its PVC is lost"
                 : "a pod that restarts or fails permanently loses its records"));
   }

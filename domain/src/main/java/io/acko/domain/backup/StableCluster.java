@@ -6,7 +6,6 @@ import io.acko.domain.capacity.ClusterCapacity;
 import io.acko.domain.capacity.Load;
 import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.SafetyResult;
-import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -65,8 +64,7 @@ record StableCluster(ObservedCluster observed, String key, List<String> pods) {
       return new Reading.Unknown<>("no Aerospike node reports a namespace");
     }
     return cluster.namespaces().stream()
-        .filter(
-            name -> !ignored.isEmpty() && RecordHolders.couldHoldAllCopies(context, ignored, name))
+        .filter(name -> !ignored.isEmpty() && context.records().couldHoldAllCopies(ignored, name))
         .<Reading<StableCluster>>map(
             name ->
                 new Reading.Unknown<>(

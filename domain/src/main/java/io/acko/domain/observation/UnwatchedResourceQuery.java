@@ -9,13 +9,13 @@ import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.Store;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * The resources without an informer that a reconcile must read directly.
@@ -137,12 +137,12 @@ public record UnwatchedResourceQuery(
   private static List<String> nodesOfVanishedPods(ObservedCluster cluster) {
     DisruptionState history = cluster.storedState().disruption();
     List<Uid> present = cluster.pods().stream().map(ObservedPod::uid).toList();
-    return Stream.concat(history.lastStable().stream(), history.holders().stream())
-        .flatMap(
-            snapshot ->
-                snapshot.pods().entrySet().stream()
-                    .filter(pod -> !present.contains(pod.getValue()))
-                    .flatMap(pod -> snapshot.stops().nodeOf(pod.getKey()).stream()))
+    return history.namespaces().values().stream()
+        .flatMap(namespace -> namespace.stores().values().stream())
+        .map(Store::server)
+        .filter(server -> !present.contains(server.pod()))
+        .flatMap(server -> server.node().stream())
+        .distinct()
         .toList();
   }
 

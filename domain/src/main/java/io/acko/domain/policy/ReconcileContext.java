@@ -63,14 +63,13 @@ public record ReconcileContext(
   /** Creates a context and updates the stored operator state from the observation. */
   public ReconcileContext(
       ObservedCluster observed, Instant now, ReconcileDelays delays, ComputationCache cache) {
-    this(
-        SafetyContext.of(
-            observed,
-            OperationProgress.update(DisruptionStateTracker.update(observed, now), observed, now),
-            now),
-        delays,
-        cache,
-        /* specUnverified= */ false);
+    this(factsOf(observed, now), delays, cache, /* specUnverified= */ false);
+  }
+
+  private static SafetyContext factsOf(ObservedCluster observed, Instant now) {
+    SafetyContext tracked = DisruptionStateTracker.update(observed, now);
+    return tracked.withOperatorState(
+        OperationProgress.update(tracked.operatorState(), observed, now));
   }
 
   /**

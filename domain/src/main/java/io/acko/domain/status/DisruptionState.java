@@ -6,25 +6,25 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * What the safety checks need to know about the cluster's past.
  *
  * @param lastStable the last observation of a stable cluster; absent if the cluster was never
  *     observed to be stable
- * @param holders the pods that hold the records now, if they differ from {@code lastStable}. That
- *     happens when the cluster has recovered without a pod, or another pod has joined. A recovery
- *     is recorded only for a cluster with PVCs
+ * @param namespaces where the records of each Aerospike namespace are, by its name
  * @param lostNodes the Aerospike nodes that have left since the cluster was stable, by pod name. A
  *     node that returns stays listed until the cluster is stable again, because it may have
  *     returned without data
  * @param journal the pod restarts and removals that have not finished
  * @param scaleDownRollback the scale-down that was rolled back because records were missing
+ * @param podsToRestore the pods that the operator has removed in a scale-down, and is bringing back
+ *     because the cluster needs their records. A pod is listed until its StatefulSet includes it
  * @param ineffectiveRestarts the pods that were still outdated after a restart. The key is the UID
  *     of the new pod, and the value is its name
  * @param refill the current or last restart in which a pod empties its storage and is filled from
@@ -33,10 +33,11 @@ import java.util.stream.Stream;
  */
 public record DisruptionState(
     Optional<StableClusterSnapshot> lastStable,
-    Optional<StableClusterSnapshot> holders,
+    SortedMap<String, NamespaceHistory> namespaces,
     SortedMap<String, LostNode> lostNodes,
     Journal journal,
     Optional<ScaleDownRollback> scaleDownRollback,
+    List<String> podsToRestore,
     SortedMap<String, String> ineffectiveRestarts,
     Optional<Refill> refill,
     SortedMap<String, List<Uid>> outOfBlocks) {
@@ -45,18 +46,21 @@ public record DisruptionState(
   public static final DisruptionState EMPTY =
       new DisruptionState(
           Optional.empty(),
-          Optional.empty(),
+          Collections.emptySortedMap(),
           Collections.emptySortedMap(),
           Journal.EMPTY,
           Optional.empty(),
+          List.of(),
           Collections.emptySortedMap(),
           Optional.empty(),
           Collections.emptySortedMap());
 
   public DisruptionState {
 
+    namespaces = ImmutableSortedMap.copyOf(namespaces);
     lostNodes = ImmutableSortedMap.copyOf(lostNodes);
 
+    podsToRestore = List.copyOf(podsToRestore);
     ineffectiveRestarts = ImmutableSortedMap.copyOf(ineffectiveRestarts);
     outOfBlocks = ImmutableSortedMap.copyOf(outOfBlocks);
   }
@@ -66,22 +70,18 @@ public record DisruptionState(
     return with(
         copy -> {
           copy.lastStable = Optional.of(stable);
-          copy.holders = Optional.empty();
+
           copy.lostNodes = Collections.emptySortedMap();
         });
   }
 
-  public DisruptionState withHolders(StableClusterSnapshot next) {
-    return with(copy -> copy.holders = Optional.of(next));
+  public DisruptionState withNamespaces(SortedMap<String, NamespaceHistory> all) {
+    return with(copy -> copy.namespaces = all);
   }
 
-  /** Applies a change to {@code lastStable} and to {@code holders}. */
-  public DisruptionState withSnapshots(UnaryOperator<StableClusterSnapshot> change) {
-    return with(
-        copy -> {
-          copy.lastStable = lastStable.map(change);
-          copy.holders = holders.map(change);
-        });
+  /** Returns whether anything is known about which pods have been members. */
+  public boolean hasHistory() {
+    return lastStable.isPresent() || !namespaces.isEmpty();
   }
 
   /**
@@ -90,10 +90,10 @@ public record DisruptionState(
    * joined since.
    */
   public int replicasOf(String statefulSet) {
-    return Stream.concat(lastStable.stream(), holders.stream())
-        .mapToInt(snapshot -> snapshot.replicasOf(statefulSet))
-        .max()
-        .orElse(0);
+    Set<String> pods = new TreeSet<>();
+    lastStable.ifPresent(stable -> pods.addAll(stable.pods().keySet()));
+    namespaces.values().forEach(history -> pods.addAll(history.stores().keySet()));
+    return StableClusterSnapshot.replicasFor(pods, statefulSet);
   }
 
   /** Adds lost nodes. A node that is already listed keeps its entry. */
@@ -125,6 +125,10 @@ public record DisruptionState(
     return with(copy -> copy.scaleDownRollback = next);
   }
 
+  public DisruptionState withPodsToRestore(List<String> pods) {
+    return with(copy -> copy.podsToRestore = pods);
+  }
+
   public DisruptionState withIneffectiveRestarts(SortedMap<String, String> all) {
     return with(copy -> copy.ineffectiveRestarts = all);
   }
@@ -147,10 +151,11 @@ public record DisruptionState(
     change.accept(copy);
     return new DisruptionState(
         copy.lastStable,
-        copy.holders,
+        copy.namespaces,
         copy.lostNodes,
         copy.journal,
         copy.scaleDownRollback,
+        copy.podsToRestore,
         copy.ineffectiveRestarts,
         copy.refill,
         copy.outOfBlocks);
@@ -159,10 +164,11 @@ public record DisruptionState(
   /** A mutable copy of the components. */
   private final class Builder {
     Optional<StableClusterSnapshot> lastStable = lastStable();
-    Optional<StableClusterSnapshot> holders = holders();
+    SortedMap<String, NamespaceHistory> namespaces = namespaces();
     SortedMap<String, LostNode> lostNodes = lostNodes();
     Journal journal = journal();
     Optional<ScaleDownRollback> scaleDownRollback = scaleDownRollback();
+    List<String> podsToRestore = podsToRestore();
 
     SortedMap<String, String> ineffectiveRestarts = ineffectiveRestarts();
     Optional<Refill> refill = refill();

@@ -61,6 +61,11 @@ public record Refill(
     return isUndecided() || stage == Stage.REFILLING;
   }
 
+  /** Returns whether the pod has emptied its storage. */
+  public boolean hasEmptied() {
+    return stage == Stage.REFILLING || stage == Stage.COMPLETED;
+  }
+
   /** Returns whether the pod with this UID is the replacement. */
   public boolean isFor(Uid uid) {
     return replacement.equals(Optional.of(uid));

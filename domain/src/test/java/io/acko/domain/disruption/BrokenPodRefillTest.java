@@ -53,7 +53,7 @@ class BrokenPodRefillTest {
                         "{operations: [{kind: PodRestart, id: a, podList: [demo-0-2], refill: true}]}"))));
     cluster.operatorState(
         OperationProgress.update(
-            DisruptionStateTracker.update(cluster.observed(), cluster.now()),
+            DisruptionStateTracker.update(cluster.observed(), cluster.now()).operatorState(),
             cluster.observed(),
             cluster.now()));
   }

@@ -22,13 +22,14 @@ import io.acko.domain.observation.KubernetesNodeHealth.State;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.placement.Placements;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.Journal;
+import io.acko.domain.status.NamespaceHistory;
 import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.PossibleDataLoss.Kind;
 import io.acko.domain.status.RestartReason;
-import io.acko.domain.status.StorageSnapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -282,19 +283,22 @@ class DataLossDetectorTest {
 
     ObservedCluster observed = cluster.observed().withNodes(responses);
 
-    assertThat(DisruptionStateTracker.update(observed, cluster.now()).possibleDataLoss()).isEmpty();
+    assertThat(
+            DisruptionStateTracker.update(observed, cluster.now())
+                .operatorState()
+                .possibleDataLoss())
+        .isEmpty();
   }
 
   @Test
-  void snapshotHasTheLowerFactorAndOnlyThePvcsOfItsMembers() {
+  void recoveryHasTheLowerFactorAndEachStoreHasItsOwnPvcs() {
     TestCluster cluster = settled(4, 3).without("demo-0-3").joined("A1");
 
     cluster.reporting("namespace/test/replication-factor", "2").withHistoryUpdated();
 
-    StorageSnapshot storage =
-        cluster.operatorState().disruption().holders().orElseThrow().storage();
-    assertThat(storage.replicas()).containsEntry("test", 2);
-    assertThat(storage.pvcs().keySet()).isNotEmpty().noneMatch(pvc -> pvc.endsWith("demo-0-3"));
+    NamespaceHistory history = PersistentClusters.records(cluster).history();
+    assertThat(history.placements()).isEqualTo(Placements.of(pods("0 1 2"), 2));
+    assertThat(history.stores().get("demo-0-0").pvcs()).containsOnlyKeys("data-demo-0-0");
   }
 
   @ParameterizedTest(name = "{0} restarted unobserved, with a minimum of {1}")

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DisruptionStateTrackerTest {
 
   private static PersistedOperatorState follow(TestCluster cluster) {
-    return DisruptionStateTracker.update(cluster.observed(), cluster.now());
+    return DisruptionStateTracker.update(cluster.observed(), cluster.now()).operatorState();
   }
 
   @Test
@@ -32,7 +32,9 @@ class DisruptionStateTrackerTest {
     twoRacks.without("demo-2-0").without("demo-2-1").joined("B0B");
 
     DisruptionState state =
-        DisruptionStateTracker.update(twoRacks.observed(), twoRacks.now()).disruption();
+        DisruptionStateTracker.update(twoRacks.observed(), twoRacks.now())
+            .operatorState()
+            .disruption();
 
     assertThat(state.lastStable().orElseThrow().pods()).hasSize(4);
     assertThat(state.lostNodes()).containsOnlyKeys("demo-2-0", "demo-2-1");

@@ -2,9 +2,9 @@ package io.acko.domain.disruption;
 
 import static io.acko.domain.disruption.PersistentClusters.MIGRATIONS;
 import static io.acko.domain.disruption.PersistentClusters.edited;
-import static io.acko.domain.disruption.PersistentClusters.holders;
 import static io.acko.domain.disruption.PersistentClusters.migrating;
 import static io.acko.domain.disruption.PersistentClusters.pods;
+import static io.acko.domain.disruption.PersistentClusters.records;
 import static io.acko.domain.disruption.PersistentClusters.recovered;
 import static io.acko.domain.disruption.PersistentClusters.spec;
 import static io.acko.domain.disruption.PersistentClusters.stable;
@@ -17,11 +17,8 @@ import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.facts.RequiredMembers;
+import io.acko.domain.disruption.records.NamespaceRecords;
 import io.acko.domain.policy.safety.CapacityGuardPolicy;
-import io.acko.domain.status.StableClusterSnapshot;
-import io.acko.domain.status.StorageSnapshot;
-import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Tests which replication factor counts while the user changes it. */
@@ -32,16 +29,20 @@ class LoweredFactorsTest {
   void minimumFollowsAFactorThatIsLoweredWhileAPodIsAway() {
     TestCluster cluster = lowered(4, "3");
 
-    assertThat(minimum(cluster)).isEqualTo(3);
+    assertThat(RequiredMembers.of(cluster.safety()))
+        .contains(new RequiredMembers(pods("0 1 2"), 2));
   }
 
   @Test
   void loweredFactorStillCountsWhenNoServerReportsIt() {
     TestCluster cluster = lowered(4, "3");
 
-    assertThat(minimum(cluster.reporting(FACTOR, "3"))).as("raised again").isEqualTo(3);
+    cluster.reporting(FACTOR, "3").withHistoryUpdated();
+    assertThat(records(cluster).couldHoldAllCopies(pods("0 1"))).as("raised again").isTrue();
     cluster.podNames().forEach(cluster::without);
-    assertThat(minimum(cluster)).as("all stopped").isEqualTo(3);
+    assertThat(RequiredMembers.of(cluster.withHistoryUpdated().safety()))
+        .as("all stopped")
+        .contains(new RequiredMembers(pods("0 1 2"), 2));
   }
 
   @Test
@@ -53,7 +54,7 @@ class LoweredFactorsTest {
         .set(FACTOR, "1")
         .set("namespace/test/effective_replication_factor", "0");
 
-    assertThat(holders(cluster).protectedReplicas()).contains(3);
+    assertThat(minimum(cluster)).isEqualTo(2);
   }
 
   @Test
@@ -70,17 +71,20 @@ class LoweredFactorsTest {
 
   @Test
   void clusterWaitsForPodsThatHadAllCopiesAtTheHigherFactor() {
-    assertThat(holders(lowered(5, "2 3 4")).pods()).hasSize(5);
+    assertThat(records(lowered(5, "2 3 4")).holders()).hasSize(5);
   }
 
   @Test
-  void clusterWaitsForAPodThatMayHaveLeftAfterTheChange() {
+  void lowerFactorAppliesToAPodThatMayHaveLeftAfterTheChange() {
     TestCluster cluster = stable(5, 3).without("demo-0-4");
     migrating(cluster, "A1");
 
     cluster.without("demo-0-3").joined("A2").reporting(MIGRATIONS, "7").reporting(FACTOR, "2");
 
-    assertThat(minimum(cluster)).isEqualTo(4);
+    assertThat(RequiredMembers.of(cluster.withHistoryUpdated().safety()))
+        .contains(new RequiredMembers(pods("0 1 2 3"), 3));
+    assertThat(records(cluster).couldHoldAllCopies(pods("2 3"))).isTrue();
+    assertThat(records(cluster).couldHoldAllCopies(pods("2 4"))).isFalse();
   }
 
   @Test
@@ -92,20 +96,16 @@ class LoweredFactorsTest {
           {name: two, replication-factor: 2, storage-engine: {type: device, file: /opt/aerospike/data/b, filesize: 1G}}]}}
         """;
     TestCluster cluster =
-        TestCluster.stable(edited(spec(5, 3), namespaces)).withPvcs().reporting(FACTOR, "3");
-    StableClusterSnapshot stable = cluster.operatorState().disruption().lastStable().orElseThrow();
-    StorageSnapshot storage =
-        new StorageSnapshot(
-            new TreeMap<>(Map.of("test", 3, "two", 2)),
-            stable.storage().containers(),
-            stable.storage().pvcs());
-    cluster.podNames().forEach(cluster::without);
-    cluster.operatorState(
-        cluster
-            .operatorState()
-            .withDisruption(state -> state.withStable(stable.withStorage(storage))));
+        TestCluster.stable(edited(spec(5, 3), namespaces)).withCopies(3).joined("A1");
+    cluster
+        .podNames()
+        .forEach(
+            pod -> cluster.pod(pod).responses().namespace("two", 2).set("namespaces", "test;two"));
+    cluster.withPvcs().podNames().forEach(cluster::without);
 
-    assertThat(holders(cluster).protectedNamespaces()).containsExactly("test", "two");
+    assertThat(cluster.safety().records().protectedByMinimum())
+        .extracting(NamespaceRecords::name)
+        .containsExactly("test", "two");
     assertThat(MinClusterSize.of(cluster.safety()).size()).isEqualTo(4);
   }
 

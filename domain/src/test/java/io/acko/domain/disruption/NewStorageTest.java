@@ -2,17 +2,18 @@ package io.acko.domain.disruption;
 
 import static io.acko.domain.disruption.PersistentClusters.MIGRATIONS;
 import static io.acko.domain.disruption.PersistentClusters.edited;
-import static io.acko.domain.disruption.PersistentClusters.holders;
 import static io.acko.domain.disruption.PersistentClusters.pods;
+import static io.acko.domain.disruption.PersistentClusters.records;
 import static io.acko.domain.disruption.PersistentClusters.spec;
+import static io.acko.domain.disruption.PersistentClusters.withSingleCopies;
 import static io.acko.domain.disruption.PersistentClusters.withoutCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.facts.DepartingPods;
 import io.acko.domain.disruption.facts.MinClusterSize;
-import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RequiredMembers;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
@@ -51,8 +52,8 @@ class NewStorageTest {
 
     restart("2");
 
-    assertThat(holders(cluster).couldHoldAllCopies(pods("2"), "other")).isTrue();
-    assertThat(holders(cluster).couldHoldAllCopies(pods("2"), "test")).isFalse();
+    assertThat(records(cluster, "other").couldHoldAllCopies(pods("2"))).isTrue();
+    assertThat(records(cluster, "test").couldHoldAllCopies(pods("2"))).isFalse();
     assertThat(cluster.operatorState().possibleDataLoss()).isEmpty();
   }
 
@@ -65,8 +66,7 @@ class NewStorageTest {
 
     cluster.without("demo-0-2");
     settle();
-
-    assertThat(required()).isEqualTo(new RequiredMembers(pods("0 1 2"), 2));
+    assertThat(required()).isEqualTo(new RequiredMembers(pods("0 1"), 1));
     assertThat(cluster.operatorState().possibleDataLoss()).isEmpty();
   }
 
@@ -75,7 +75,7 @@ class NewStorageTest {
     edit(with(3, STORED), with(3, STORED, ON_PVC));
     restart("2");
     settle();
-    assertThat(RecordHolders.departing(cluster.safety().evicting(pods("1")), "other")).isEmpty();
+    assertThat(new DepartingPods(cluster.safety().evicting(pods("1")), "other").names()).isEmpty();
 
     cluster.without("demo-0-1");
     migrate();
@@ -140,11 +140,11 @@ class NewStorageTest {
     cluster.without("demo-0-2");
     settle();
 
-    assertThat(holders(cluster).couldHoldAllCopies(pods("0"), "test")).isFalse();
+    assertThat(records(cluster, "test").couldHoldAllCopies(pods("0"))).isFalse();
   }
 
   @Test
-  void clusterNeedsAllPodsOnceEachOfThemIsASource() {
+  void clusterNeedsAllPodsIfTheLastRestartsBeforeTheSecondIsFilled() {
     edit(with(3, STORED, ON_PVC), with(3, STORED, RENAMED));
     restart("2");
     settle();
@@ -152,23 +152,27 @@ class NewStorageTest {
 
     restart("0");
 
-    assertThat(required()).isEqualTo(new RequiredMembers(pods("0 1 2"), 3));
+    assertThat(required()).isEqualTo(new RequiredMembers(pods("1 2"), 2));
+    assertThat(MinClusterSize.of(cluster.safety()).size()).isEqualTo(3);
   }
 
   @Test
-  void lossInMemoryIsReportedWhenTheStoredNamespaceRecoversWithoutALostNode() {
+  void lostNodeKeepsTheLastCopiesInMemoryAlthoughTheStoredNamespaceHasRecovered() {
     edit(with(4, STORED, IN_MEMORY), with(4, STORED, IN_MEMORY));
     cluster.pod("demo-0-3").server(ServerContainerState.UNKNOWN);
     restart("2");
+    settle();
+    assertThat(records(cluster).holders()).isEqualTo(pods("0 1 2"));
+    assertThat(records(cluster, "other").couldHoldAllCopies(pods("3"))).isTrue();
     assertThat(cluster.operatorState().possibleDataLoss().map(PossibleDataLoss::namespaces))
         .isNotEqualTo(Optional.of(List.of("other")));
 
-    settle();
+    cluster.without("demo-0-3").withHistoryUpdated();
 
     PossibleDataLoss loss = cluster.operatorState().possibleDataLoss().orElseThrow();
     assertThat(loss.kind()).isEqualTo(PossibleDataLoss.Kind.STORAGE_LOST);
     assertThat(loss.namespaces()).containsExactly("other");
-    assertThat(loss.pods()).isEqualTo(pods("2 3"));
+    assertThat(loss.pods()).isEqualTo(pods("3"));
   }
 
   @Test
@@ -178,7 +182,7 @@ class NewStorageTest {
 
     settle();
 
-    assertThat(holders(cluster).pods()).isEqualTo(pods("0 1 2"));
+    assertThat(records(cluster).holders()).isEqualTo(pods("0 1 2"));
     assertThat(cluster.operatorState().possibleDataLoss()).isEmpty();
   }
 
@@ -188,7 +192,7 @@ class NewStorageTest {
     restart("4");
     cluster.without("demo-0-4");
     settle();
-    assertThat(holders(cluster).pods()).contains("demo-0-4");
+    assertThat(records(cluster, "other").holders()).contains("demo-0-4");
 
     cluster.withSpec(with(5, STORED));
     settle();
@@ -202,7 +206,8 @@ class NewStorageTest {
     assertThat(MinClusterSize.of(cluster.safety())).isEqualTo(MinClusterSize.NONE);
 
     restart("2");
-    assertThat(required().count()).isEqualTo(3);
+    assertThat(required()).isEqualTo(new RequiredMembers(pods("0 1"), 2));
+    assertThat(MinClusterSize.of(cluster.safety()).size()).isEqualTo(3);
 
     settle();
     assertThat(required().count()).isEqualTo(2);
@@ -231,7 +236,7 @@ class NewStorageTest {
     settle();
     cluster.without("demo-0-1");
     settle();
-    assertThat(holders(cluster).pods()).isEqualTo(pods("0"));
+    assertThat(records(cluster).holders()).isEqualTo(pods("0"));
 
     cluster.pod("demo-0-0").restartContainer();
     withoutCluster(cluster).withHistoryUpdated();
@@ -246,7 +251,7 @@ class NewStorageTest {
 
     cluster.status(ClusterStatus.NONE);
     settle();
-    assertThat(holders(cluster).snapshot().storage().sourcesOf("other")).isEqualTo(pods("2"));
+    assertThat(withSingleCopies(records(cluster, "other"))).isEqualTo(pods("2"));
     cluster.without("demo-0-1");
     migrate();
 
@@ -283,8 +288,8 @@ class NewStorageTest {
     assertThat(required()).isEqualTo(new RequiredMembers(pods("0 2"), 2));
 
     withoutCluster(cluster.without("demo-0-0")).withHistoryUpdated();
-    assertThat(holders(cluster).intact("other")).isEqualTo(pods("2"));
-    assertThat(holders(cluster).intact("test")).isEqualTo(pods("0 1 2"));
+    assertThat(records(cluster, "other").intact()).isEqualTo(pods("2"));
+    assertThat(records(cluster, "test").intact()).isEqualTo(pods("0 1 2"));
     assertThat(required()).isEqualTo(new RequiredMembers(pods("0 1 2"), 3));
 
     restart("1");

@@ -5,7 +5,8 @@ import io.acko.domain.Doc;
 import io.acko.domain.Statuses;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.facts.DisruptionRequest;
-import io.acko.domain.disruption.facts.RecordHolders;
+import io.acko.domain.disruption.facts.SuccessorStorage;
+import io.acko.domain.disruption.records.NamespaceRecords;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
@@ -98,12 +99,23 @@ final class PersistentClusters {
     return Stream.of(ordinals.split(" ")).map(ordinal -> "demo-0-" + ordinal).toList();
   }
 
-  static RecordHolders holders(TestCluster cluster) {
-    return RecordHolders.latest(cluster.safety()).orElseThrow();
+  static NamespaceRecords records(TestCluster cluster) {
+    return records(cluster, "test");
+  }
+
+  static NamespaceRecords records(TestCluster cluster, String namespace) {
+    return cluster.safety().records().of(namespace).orElseThrow();
+  }
+
+  /** Returns the holders that each may have the only copy of some record. */
+  static List<String> withSingleCopies(NamespaceRecords records) {
+    return records.holders().stream()
+        .filter(pod -> records.couldHoldAllCopies(List.of(pod)))
+        .toList();
   }
 
   static Optional<String> lossOnStop(TestCluster cluster) {
-    return RecordHolders.lossOnStop(cluster.safety().evicting(pods("0")), "test");
+    return SuccessorStorage.lossOnStop(cluster.safety().evicting(pods("0")), "test");
   }
 
   static ClusterSpec edited(ClusterSpec spec, String patch) {

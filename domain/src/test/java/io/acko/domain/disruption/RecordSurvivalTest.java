@@ -1,12 +1,12 @@
 package io.acko.domain.disruption;
 
 import static io.acko.domain.disruption.PersistentClusters.edited;
-import static io.acko.domain.disruption.PersistentClusters.holders;
 import static io.acko.domain.disruption.PersistentClusters.loseVolume;
 import static io.acko.domain.disruption.PersistentClusters.lossOnStop;
 import static io.acko.domain.disruption.PersistentClusters.migrating;
 import static io.acko.domain.disruption.PersistentClusters.pods;
 import static io.acko.domain.disruption.PersistentClusters.pvc;
+import static io.acko.domain.disruption.PersistentClusters.records;
 import static io.acko.domain.disruption.PersistentClusters.recovered;
 import static io.acko.domain.disruption.PersistentClusters.replaceWithEmptyPod;
 import static io.acko.domain.disruption.PersistentClusters.spec;
@@ -16,7 +16,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Doc;
 import io.acko.domain.PvcFixtures;
 import io.acko.domain.TestCluster;
-import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedObject;
@@ -25,12 +24,8 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.Uid;
 import io.acko.domain.status.Reason;
-import io.acko.domain.status.Refill;
-import io.acko.domain.status.RefillPlan;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,7 +97,7 @@ class RecordSurvivalTest {
 
     cluster.withObject(patched(pvc(cluster, POD), "{spec: {volumeName: %s}}".formatted(volume)));
 
-    assertThat(holders(cluster).intact()).isEqualTo(pods(intact));
+    assertThat(records(cluster).intact()).isEqualTo(pods(intact));
   }
 
   @Test
@@ -111,7 +106,7 @@ class RecordSurvivalTest {
 
     loseVolume(cluster.without(POD), POD);
 
-    assertThat(holders(cluster).intact()).isEqualTo(pods("1 2"));
+    assertThat(records(cluster).intact()).isEqualTo(pods("1 2"));
   }
 
   @ParameterizedTest
@@ -119,12 +114,12 @@ class RecordSurvivalTest {
   void higherFactorOfTheSpecProtectsOnlyASingleNodeAtOnce(int size, boolean protects) {
     TestCluster cluster = stable(size, 1).withUnappliedSpec(spec(3, 2));
 
-    assertThat(holders(cluster).protectedNamespaces().contains("test")).isEqualTo(protects);
+    assertThat(records(cluster).isProtected()).isEqualTo(protects);
   }
 
   @Test
   void podThatTheHistoryDoesNotKnowYetMayHoldACopy() {
-    assertThat(holders(stable(3, 2)).couldHoldAllCopies(pods("0 3"), "test")).isTrue();
+    assertThat(records(stable(3, 2), "test").couldHoldAllCopies(pods("0 3"))).isTrue();
   }
 
   @ParameterizedTest
@@ -134,7 +129,7 @@ class RecordSurvivalTest {
 
     cluster.pod(POD).server(state);
 
-    assertThat(holders(cluster).hasStopped(POD)).isEqualTo(stopped);
+    assertThat(records(cluster).fate(POD).hasStopped()).isEqualTo(stopped);
   }
 
   @Test
@@ -143,29 +138,7 @@ class RecordSurvivalTest {
 
     cluster.withoutObject(cluster.observed().names().statefulSet(0));
 
-    assertThat(holders(cluster).hasStopped(POD)).isFalse();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"REFILLING,PT1M,1 2", "REFILLING,-PT2H,0 1 2", "COMPLETED,PT1M,0 1 2"})
-  void refillOfARecreatedPodCountsIfItRunsAndIsNewerThanTheSnapshot(
-      Refill.Stage stage, Duration start, String intact) {
-    TestCluster cluster = stable(3, 2).without(POD);
-    Refill refill =
-        new Refill(
-            POD,
-            new Uid("recreated"),
-            Optional.empty(),
-            cluster.safety().uids(pods("1 2")),
-            new RefillPlan(List.of("test"), false),
-            cluster.now().plus(start),
-            stage,
-            "");
-
-    cluster.operatorState(
-        cluster.operatorState().withDisruption(state -> state.withRefill(refill)));
-
-    assertThat(holders(cluster).intact()).isEqualTo(pods(intact));
+    assertThat(records(cluster).fate(POD).hasStopped()).isFalse();
   }
 
   @ParameterizedTest(name = "{0}")
@@ -188,8 +161,7 @@ class RecordSurvivalTest {
 
     cluster.withObject(terminating ? PvcFixtures.terminating(claim) : claim);
 
-    assertThat(
-            RecordHolders.mayBeCurrent(cluster.safety(), cluster.context().pvcs().all().getLast()))
+    assertThat(cluster.safety().mayBeCurrent(cluster.context().pvcs().all().getLast()))
         .as(kind)
         .isEqualTo(current);
   }
@@ -253,8 +225,8 @@ class RecordSurvivalTest {
   /** In doubt, a stopped pod counts both as intact and as emptied. */
   private static Optional<Boolean> findsOldFiles(TestCluster cluster) {
     cluster.pod(POD).restartContainer();
-    boolean isIntact = holders(cluster).intact().contains(POD);
-    boolean isEmptied = holders(cluster).emptied("test", Optional.empty()).contains(POD);
+    boolean isIntact = records(cluster).intact().contains(POD);
+    boolean isEmptied = records(cluster).mayBeLost().contains(POD);
     return isIntact == isEmptied ? Optional.empty() : Optional.of(isIntact);
   }
 }

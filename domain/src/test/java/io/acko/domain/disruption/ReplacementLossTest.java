@@ -2,13 +2,14 @@ package io.acko.domain.disruption;
 
 import static io.acko.domain.disruption.PersistentClusters.MIGRATIONS;
 import static io.acko.domain.disruption.PersistentClusters.edited;
-import static io.acko.domain.disruption.PersistentClusters.holders;
 import static io.acko.domain.disruption.PersistentClusters.lossOnStop;
 import static io.acko.domain.disruption.PersistentClusters.migrating;
 import static io.acko.domain.disruption.PersistentClusters.pods;
 import static io.acko.domain.disruption.PersistentClusters.pvc;
+import static io.acko.domain.disruption.PersistentClusters.records;
 import static io.acko.domain.disruption.PersistentClusters.spec;
 import static io.acko.domain.disruption.PersistentClusters.stable;
+import static io.acko.domain.disruption.PersistentClusters.withSingleCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
@@ -122,10 +123,10 @@ class ReplacementLossTest {
 
     recreate(cluster, FIRST);
 
-    assertThat(holders(cluster).intact()).isEqualTo(pods("0 1"));
+    assertThat(records(cluster).intact()).isEqualTo(pods("0 1"));
     migrating(cluster, "A3");
-    assertThat(holders(cluster).snapshot().sources()).isEqualTo(pods("0 1"));
-    assertThat(holders(cluster).intact()).isEqualTo(pods("0 1 2"));
+    assertThat(withSingleCopies(records(cluster))).isEqualTo(pods("0 1"));
+    assertThat(records(cluster).intact()).isEqualTo(pods("0 1 2"));
   }
 
   @Test
@@ -135,7 +136,7 @@ class ReplacementLossTest {
 
     cluster.withUnappliedSpec(OLD);
 
-    assertThat(holders(cluster).intact()).isEqualTo(pods("0 1"));
+    assertThat(records(cluster).intact()).isEqualTo(pods("0 1"));
   }
 
   @Test
@@ -144,8 +145,8 @@ class ReplacementLossTest {
 
     recreate(cluster, FIRST);
 
-    assertThat(holders(cluster).intact()).isEqualTo(pods("0 1 2"));
-    assertThat(holders(cluster).emptied("test", Optional.empty())).isEmpty();
+    assertThat(records(cluster).intact()).isEqualTo(pods("0 1 2"));
+    assertThat(records(cluster).mayBeLost()).isEmpty();
   }
 
   @Test
@@ -306,7 +307,7 @@ class ReplacementLossTest {
   /** Returns a cluster that is stable again after the restart of its first pod. */
   private static TestCluster filled(ClusterSpec next) {
     TestCluster cluster = filling(next).joined("A1").withHistoryUpdated();
-    assertThat(cluster.operatorState().disruption().holders()).isEmpty();
+    assertThat(withSingleCopies(records(cluster))).isEmpty();
     return cluster;
   }
 

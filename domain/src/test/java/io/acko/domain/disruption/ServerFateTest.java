@@ -1,7 +1,7 @@
 package io.acko.domain.disruption;
 
-import static io.acko.domain.disruption.PersistentClusters.holders;
 import static io.acko.domain.disruption.PersistentClusters.migrating;
+import static io.acko.domain.disruption.PersistentClusters.records;
 import static io.acko.domain.disruption.PersistentClusters.recovered;
 import static io.acko.domain.disruption.PersistentClusters.scalingDown;
 import static io.acko.domain.disruption.PersistentClusters.spec;
@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.facts.DisruptionRequest;
-import io.acko.domain.disruption.facts.SafetyContext;
-import io.acko.domain.disruption.facts.ServerFate;
+import io.acko.domain.disruption.records.RecordLocations;
+import io.acko.domain.disruption.records.ServerFate;
 import io.acko.domain.observation.KubernetesNodeHealth.State;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.PodProblem;
@@ -21,8 +21,8 @@ import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.Journal;
+import io.acko.domain.status.NamespaceHistory;
 import io.acko.domain.status.RestartReason;
-import io.acko.domain.status.StableClusterSnapshot;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,10 +158,10 @@ class ServerFateTest {
   @Test
   void podOfADeletedStatefulSetHasNotFailed() {
     cluster.without(POD).withoutObject(cluster.observed().names().statefulSet(0));
-    StableClusterSnapshot before = holders(cluster).snapshot();
+    NamespaceHistory before = records(cluster).history();
 
     assertThat(fate()).isEqualTo(ServerFate.UNKNOWN);
-    assertThat(ServerFate.track(cluster.safety(), before)).isEqualTo(before);
+    assertThat(records(cluster.withHistoryUpdated()).history()).isEqualTo(before);
   }
 
   @ParameterizedTest
@@ -187,7 +187,6 @@ class ServerFateTest {
   }
 
   private ServerFate fate(ObservedCluster observed) {
-    SafetyContext context = SafetyContext.of(observed, cluster.operatorState(), cluster.now());
-    return ServerFate.of(context, holders(cluster).snapshot(), POD);
+    return RecordLocations.of(observed, cluster.operatorState()).of("test").orElseThrow().fate(POD);
   }
 }

@@ -20,8 +20,6 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.RestartReason;
-import io.acko.domain.status.StableClusterSnapshot;
-import io.acko.domain.status.StorageSnapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -159,7 +157,8 @@ class SoleBlockerTest {
   void isolatedNodeWithRecordsInMemoryIsNotReplaced() {
     TestCluster cluster = TestCluster.stable(3);
     cluster.pod(TARGET).server(ServerContainerState.RUNNING);
-    cluster.operatorState(DisruptionStateTracker.update(cluster.observed(), cluster.now()));
+    cluster.operatorState(
+        DisruptionStateTracker.update(cluster.observed(), cluster.now()).operatorState());
     cluster.joined("5EEE").withSpec(TestCluster.changed(cluster.spec()));
     for (String pod : cluster.podNames()) {
       cluster.pod(pod).responses().set("cluster-stable", "ERROR:7:cluster not specified size");
@@ -189,11 +188,7 @@ class SoleBlockerTest {
   @Test
   void podLostBeforeItsNamespaceWasOnAllPodsIsNotReplaced() {
     TestCluster cluster = withLostTarget(Clusters.spec(3));
-    StableClusterSnapshot stable = cluster.operatorState().disruption().lastStable().orElseThrow();
-    StorageSnapshot withoutNamespace =
-        new StorageSnapshot(
-            new TreeMap<>(), stable.storage().containers(), stable.storage().pvcs());
-    changeState(cluster, state -> state.withStable(stable.withStorage(withoutNamespace)));
+    changeState(cluster, state -> state.withNamespaces(new TreeMap<>()));
 
     assertBlockedOnlyBy(SafetyCheck.WAS_REPLICATED, cluster, REPLACE_LOST_POD);
   }

@@ -2,7 +2,6 @@ package io.acko.domain.disruption.checks;
 
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.NamespaceFacts;
-import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.LastResort;
@@ -11,6 +10,7 @@ import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.status.DisruptionState;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,7 +135,9 @@ public final class IncompleteReplicas {
     // discards its data in any case. A restart then cannot complete the other replicas first, so
     // the disruption waits only if the counts show missing records.
     boolean losesNamespace =
-        !context.targetsReturn() || RecordHolders.lostInPlannedRestart(context).contains(name);
+        !context.targetsReturn()
+            || NonPersistentNamespaces.lostInPlannedRestart(context.observed().resource())
+                .contains(name);
     ClusterPvcs pvcs = ClusterPvcs.of(context.observed());
     boolean losesPvc =
         context.targets().stream().anyMatch(pod -> !pvcs.beingDeleted(pod).isEmpty());

@@ -4,8 +4,8 @@ import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.LostPodVolumes;
 import io.acko.domain.disruption.facts.LostPods;
 import io.acko.domain.disruption.facts.NamespaceFacts;
-import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.facts.SuccessorStorage;
 import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.NodeOutage;
 import io.acko.domain.observation.ObservedCluster;
@@ -108,7 +108,7 @@ public final class LostPodChecks {
     SortedMap<String, String> risks = new TreeMap<>();
     for (String name : NamespaceFacts.names(context)) {
       Optional<String> tooManyLost = NodeLossChecks.tooManyLost(context, name);
-      if (tooManyLost.isPresent() && RecordHolders.lossOnStop(context, name).isPresent()) {
+      if (tooManyLost.isPresent() && SuccessorStorage.lossOnStop(context, name).isPresent()) {
         risks.put(name, tooManyLost.get());
       } else if (context.facts(pod).isNew() && LostPods.replacesPvcs(context, pod)) {
         risks.put(
@@ -116,7 +116,7 @@ public final class LostPodChecks {
             "namespace %s may have records only on the PVCs of %s, which was not a member when the cluster was last stable"
                 .formatted(name, pod));
       } else if (IncompleteReplicas.forbidRefill(context, name)
-          && RecordHolders.lossOnStop(context, name).isPresent()) {
+          && SuccessorStorage.lossOnStop(context, name).isPresent()) {
         risks.put(
             name,
             "namespace " + name + " may lack writes that a node without free blocks rejected");

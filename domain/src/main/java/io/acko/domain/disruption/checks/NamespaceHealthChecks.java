@@ -3,13 +3,14 @@ package io.acko.domain.disruption.checks;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.DeferredFactors;
+import io.acko.domain.disruption.facts.DepartingPods;
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.NamespacePresence;
 import io.acko.domain.disruption.facts.OrphanNodes;
-import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.facts.SuccessorStorage;
 import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -183,7 +184,7 @@ final class NamespaceHealthChecks {
             .distinct()
             .toList();
     for (String name : NamespaceFacts.names(context)) {
-      if (!emptied.isEmpty() && RecordHolders.couldHoldAllCopies(context, emptied, name)) {
+      if (!emptied.isEmpty() && context.records().couldHoldAllCopies(emptied, name)) {
         risks.put(
             name,
             "namespace %s may have records only on %s, whose PVCs are being deleted and are lost when the pods stop"
@@ -238,7 +239,7 @@ final class NamespaceHealthChecks {
       if (risk.isEmpty()) {
         continue;
       }
-      Loss loss = stays ? RecordHolders.atRisk(context, name) : Loss.RECORDS;
+      Loss loss = stays ? new DepartingPods(context, name).atRisk() : Loss.RECORDS;
       if (!context.dataLossOverride().covers(name, loss)) {
         losses.put(name, loss);
         risks.put(name, "namespace " + name + risk.get());
@@ -265,11 +266,12 @@ final class NamespaceHealthChecks {
 
   private static Optional<String> lastReplica(
       SafetyContext context, String name, Function<ObservedNamespace, Reading<Integer>> factor) {
-    List<String> down = RecordHolders.departing(context, name);
+    List<String> down = new DepartingPods(context, name).names();
     Optional<Integer> replicas = NamespaceFacts.values(context, name, factor).min(Integer::compare);
     // The history lacks a namespace that only some pods have so far.
     boolean keepsCopy =
-        RecordHolders.othersHaveCopies(context, name)
+        new DepartingPods(context, name)
+            .othersHaveCopies()
             .known()
             .orElseGet(() -> replicas.filter(count -> down.size() < count).isPresent());
     boolean hasOneReplica = replicas.equals(Optional.of(1));
@@ -280,7 +282,7 @@ final class NamespaceHealthChecks {
     // the pod would lose its data. Otherwise it waits for the other nodes to return.
     Optional<String> cause =
         hasOneReplica || (replicas.isPresent() && down.size() == 1) || context.effect().endsStall()
-            ? RecordHolders.lossOnStop(context, name)
+            ? SuccessorStorage.lossOnStop(context, name)
                 .map(text -> ", which are lost because " + text)
             : Optional.of("");
     return cause.map(

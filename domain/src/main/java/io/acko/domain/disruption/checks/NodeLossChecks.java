@@ -2,10 +2,11 @@ package io.acko.domain.disruption.checks;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
+import io.acko.domain.disruption.facts.DepartingPods;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
 import io.acko.domain.disruption.facts.PodFacts;
-import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.facts.SuccessorStorage;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.Reading;
@@ -53,14 +54,16 @@ public final class NodeLossChecks {
   static List<Obstacle> unacceptedLosses(SafetyContext context, String message) {
     SortedMap<String, String> risks = new TreeMap<>();
     for (String name : ServerConfig.namespaceNames(context.spec())) {
-      RecordHolders.lossOnStop(context, name).ifPresent(_ -> risks.put(name, message));
+      SuccessorStorage.lossOnStop(context, name).ifPresent(_ -> risks.put(name, message));
     }
     return unlessAccepted(context, risks);
   }
 
   /** Fails unless the user accepts the loss of the records that are only on the departing pods. */
   static List<Obstacle> unlessAccepted(SafetyContext context, Map<String, String> risks) {
-    return context.dataLossOverride().failures(risks, name -> RecordHolders.atRisk(context, name));
+    return context
+        .dataLossOverride()
+        .failures(risks, name -> new DepartingPods(context, name).atRisk());
   }
 
   /**
@@ -68,17 +71,18 @@ public final class NodeLossChecks {
    * a record. That is also assumed if the history does not include the namespace.
    */
   static Optional<String> tooManyLost(SafetyContext context, String namespace) {
-    if (RecordHolders.othersHaveCopies(context, namespace).is(true)) {
+    if (new DepartingPods(context, namespace).othersHaveCopies().is(true)) {
       return Optional.empty();
     }
     return Optional.of(
         "namespace %s had %s replicas when the cluster was last stable, and %s left since then"
             .formatted(
                 namespace,
-                RecordHolders.replicas(context, namespace)
+                new DepartingPods(context, namespace)
+                    .stableReplicas()
                     .map(String::valueOf)
                     .orElse("an unknown number of"),
-                String.join(", ", RecordHolders.departing(context, namespace))));
+                String.join(", ", new DepartingPods(context, namespace).names())));
   }
 
   /** Returns whether {@link #tooManyLost} applies to a namespace whose loss is not accepted. */
@@ -86,7 +90,10 @@ public final class NodeLossChecks {
     return ServerConfig.namespaceNames(context.spec()).stream()
         .filter(name -> tooManyLost(context, name).isPresent())
         .anyMatch(
-            name -> !context.dataLossOverride().covers(name, RecordHolders.atRisk(context, name)));
+            name ->
+                !context
+                    .dataLossOverride()
+                    .covers(name, new DepartingPods(context, name).atRisk()));
   }
 
   /**

@@ -211,7 +211,7 @@ final class PodChecks {
    * of the removed pods would count as stale, for example in a paused cluster.
    */
   private static List<String> manualScaleDowns(SafetyContext context) {
-    return context.topology().scaledDownManually().stream()
+    return context.topology().lackingMembers().stream()
         .filter(_ -> NodeLossChecks.mayHaveLostAllReplicas(context))
         .map(
             set ->

@@ -2,6 +2,7 @@ package io.acko.domain.disruption.facts;
 
 import io.acko.domain.capacity.ClusterCapacity;
 import io.acko.domain.capacity.Limit;
+import io.acko.domain.disruption.records.FormedCluster;
 import io.acko.domain.failure.Reading;
 import java.util.List;
 import java.util.Optional;

@@ -107,7 +107,8 @@ public final class CapacityFacts {
 
   /** Returns the forecasts for the time that the pods are away, and for their start. */
   public List<Assessment> ofRestart(List<String> pods) {
-    Set<String> emptied = new TreeSet<>(RecordHolders.lostInPlannedRestart(context));
+    Set<String> emptied =
+        new TreeSet<>(NonPersistentNamespaces.lostInPlannedRestart(context.observed().resource()));
     emptied.addAll(refilled(pods));
     return List.of(
         cluster.whileAway(pods),

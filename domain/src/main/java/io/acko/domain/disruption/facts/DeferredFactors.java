@@ -1,5 +1,6 @@
 package io.acko.domain.disruption.facts;
 
+import io.acko.domain.disruption.records.ServerFate;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -10,10 +11,14 @@ import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedMembers;
+import io.acko.domain.status.RecordedServer;
+import io.acko.domain.status.StableClusterSnapshot;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -68,7 +73,24 @@ public final class DeferredFactors {
    * full, because the lower factor gives it room.
    */
   public static List<String> awaitedPods(SafetyContext context) {
-    return FullNodes.of(context).isEmpty() ? RecordHolders.stoppedSinceStable(context) : List.of();
+    return FullNodes.of(context).isEmpty() ? stoppedSinceStable(context) : List.of();
+  }
+
+  /**
+   * Returns the members of the last stable cluster whose servers have stopped since. A new stable
+   * state counts only once it is in the status, because that write can fail.
+   */
+  private static List<String> stoppedSinceStable(SafetyContext context) {
+    ObservedCluster observed = context.observed();
+    Optional<StableClusterSnapshot> stable = observed.storedState().disruption().lastStable();
+    List<String> stopped = new ArrayList<>();
+    for (String pod : stable.map(one -> one.pods().keySet()).orElse(Set.of())) {
+      RecordedServer server = stable.flatMap(one -> one.server(pod)).orElseThrow();
+      if (ServerFate.of(observed, context.operatorState(), pod, server).hasStopped()) {
+        stopped.add(pod);
+      }
+    }
+    return stopped;
   }
 
   /**

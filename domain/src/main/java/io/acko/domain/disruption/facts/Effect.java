@@ -43,10 +43,7 @@ public record Effect(List<String> pods, Stops stops, Returns returns, boolean sk
     NOTHING
   }
 
-  /**
-   * Whether the pods return, and with which storage. {@link RecordHolders#lossOnStop} has the
-   * details.
-   */
+  /** Whether the pods return, and with which storage. {@code SuccessorStorage} has the details. */
   public enum Returns {
     /**
      * The pods return with their volumes, except the volumes that the spec says to empty or to

@@ -3,6 +3,7 @@ package io.acko.domain.disruption.facts;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.capacity.ClusterCapacity;
 import io.acko.domain.capacity.HoldSupport;
+import io.acko.domain.disruption.records.FormedCluster;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;

@@ -88,9 +88,8 @@ public record MinClusterSize(int size, Optional<RequiredMembers> required) {
    * would dissolve the running cluster (server 8.1.2).
    */
   private MinClusterSize reachable(SafetyContext context) {
-    return RecordHolders.latest(context)
-        .map(holders -> exactly(Math.min(size, holders.pods().size())))
-        .orElse(this);
+    List<String> holders = context.records().holders();
+    return holders.isEmpty() ? this : exactly(Math.min(size, holders.size()));
   }
 
   private static MinClusterSize exactly(int size) {

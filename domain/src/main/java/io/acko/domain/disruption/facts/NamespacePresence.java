@@ -1,5 +1,6 @@
 package io.acko.domain.disruption.facts;
 
+import io.acko.domain.disruption.records.NamespaceReports;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -46,7 +47,7 @@ public final class NamespacePresence {
   /** Returns the pods that have the namespace or did not report their namespaces. */
   public static List<String> podsWithNamespace(
       SafetyContext context, List<String> pods, String name) {
-    return pods.stream().filter(pod -> !lacks(context.observed(), pod, name)).toList();
+    return new NamespaceReports(context.observed(), name).podsThatMayHaveIt(pods);
   }
 
   /** Returns whether the members have different namespaces. */
@@ -88,11 +89,6 @@ public final class NamespacePresence {
 
   private static List<String> hashes(SafetyContext context, Stream<String> pods) {
     return pods.flatMap(pod -> context.pod(pod).stream()).map(ObservedPod::runningHash).toList();
-  }
-
-  /** Returns whether the pod reports that it has the namespace. */
-  public static boolean has(ObservedCluster observed, String pod, String name) {
-    return of(observed, pod).filter(names -> names.contains(name)).isPresent();
   }
 
   private static boolean lacks(ObservedCluster observed, String pod, String name) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  *
  * <p>A pod that crashes still has its data files, and reads them when its container starts again.
  * Its successor may not read them, for example because the user has renamed the file. The
- * replacement then waits unless the {@link RecordHolders} show that other pods have these records.
+ * replacement then waits unless the history shows that other pods have these records.
  */
 public final class ReplacementLoss {
   private ReplacementLoss() {}
@@ -46,8 +46,7 @@ public final class ReplacementLoss {
   /** A holder that does not respond may have stopped too, so its copies do not count. */
   private static SafetyContext withoutSilentHolders(SafetyContext cluster, String pod) {
     Stream<String> silent =
-        RecordHolders.latest(cluster).stream()
-            .flatMap(holders -> holders.pods().stream())
+        cluster.records().holders().stream()
             .filter(holder -> cluster.node(holder).known().isEmpty());
     List<String> away = Stream.concat(Stream.of(pod), silent).distinct().toList();
     return cluster.with(new Effect(away, Effect.Stops.UNREADY_POD, Effect.Returns.AS_SPECIFIED));
@@ -63,7 +62,7 @@ public final class ReplacementLoss {
             .getOrDefault(namespace, List.of())
             .stream()
             .anyMatch(full -> !context.uids(List.of(pod)).containsValue(full));
-    return othersLackWrites || !RecordHolders.othersHaveCopies(context, namespace).is(true);
+    return othersLackWrites || !new DepartingPods(context, namespace).othersHaveCopies().is(true);
   }
 
   /**
@@ -72,13 +71,13 @@ public final class ReplacementLoss {
   private static boolean isAcceptedWithEdit(
       SafetyContext context, String namespace, SuccessorStorage.Cause cause) {
     return cause.edit().isPresent()
-        && RecordHolders.replicas(context, namespace).equals(Optional.of(1))
+        && new DepartingPods(context, namespace).stableReplicas().equals(Optional.of(1))
         && context.dataLossOverride().covers(namespace, Loss.RECORDS);
   }
 
   private static Loss loss(SafetyContext context, String namespace) {
     return NamespacePresence.isInSpec(context, namespace)
-        ? RecordHolders.atRisk(context, namespace)
+        ? new DepartingPods(context, namespace).atRisk()
         : Loss.RECORDS;
   }
 

@@ -1,15 +1,18 @@
 package io.acko.domain.disruption.facts;
 
+import io.acko.domain.disruption.records.FormedCluster;
+import io.acko.domain.disruption.records.NamespaceRecords;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.placement.Placements;
+import io.acko.domain.placement.Quorum;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.InheritedPvcs;
 import io.acko.domain.state.storage.ReplicatedStorage;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -31,65 +34,43 @@ public record RequiredMembers(List<String> pods, int count) {
 
   /** Returns the requirement; empty if the cluster has no stored records to protect. */
   public static Optional<RequiredMembers> of(SafetyContext context) {
-    Optional<RecordHolders> latest = RecordHolders.latest(context);
-    if (latest.isEmpty()) {
+    if (!context.operatorState().disruption().hasHistory()) {
       return withoutHistory(context);
     }
-    RecordHolders holders = latest.get();
-    return holders.protectedReplicas().flatMap(replicas -> of(holders, replicas));
+    Placements needed =
+        context.records().protectedByMinimum().stream()
+            .filter(records -> !isOnlyOnOnePod(records, context.topology().pods()))
+            .map(NamespaceRecords::needed)
+            .reduce(Placements.NONE, Placements::and);
+    List<String> available = available(context.observed(), needed.stores());
+    Quorum preferred = needed.quorum(available);
+    // A pod that lacks its data starts empty as soon as the other listed pods respond. If that may
+    // lose records, it must also wait for the pods to which it has given copies.
+    boolean mayLoseListedStore =
+        !preferred.isMetBy(available)
+            && preferred.stores().stream().anyMatch(context.records()::waitsWithoutData);
+    Quorum quorum = mayLoseListedStore ? needed.quorumOfAllStores() : preferred;
+    return among(quorum.stores(), quorum.count());
   }
 
   /**
-   * While some holders are the sources of the others, or have lost one of two namespaces, not every
-   * group of one size has all records. The requirement then lists one group that does, and requires
-   * all its pods. A group of connected pods is preferred, so that the failure of a receiving pod
-   * stops the service only briefly.
+   * Returns whether all pods but one are known to lack the namespace. They accept no requests for
+   * it, so they may serve the other namespace without that pod.
    */
-  private static Optional<RequiredMembers> of(RecordHolders holders, int replicas) {
-    List<String> intact = holders.intact();
-    List<String> last = withLastCopies(holders);
-    ObservedCluster observed = holders.context().observed();
-    List<String> complete = new ArrayList<>(intact);
-    complete.removeAll(holders.without(intact));
-    int count = holders.pods().size() - (replicas - 1);
-    boolean needsNoOthers =
-        complete.equals(intact)
-            || complete.stream().filter(pod -> isConnected(observed, pod)).count() >= count;
-    if (last.isEmpty() && needsNoOthers && !holders.dependsOnSources()) {
-      return among(complete, count);
-    }
-    List<String> sources = holders.snapshot().sources();
-    List<String> waiting = MissingDataFiles.waiting(holders.snapshot(), observed);
+  private static boolean isOnlyOnOnePod(NamespaceRecords records, List<String> pods) {
+    return pods.size() > 1 && !records.mayBeOverwrittenBy(pods);
+  }
+
+  /**
+   * Returns those of the pods whose servers could form a cluster now. The last running server is
+   * connected to no other, but it counts.
+   */
+  private static List<String> available(ObservedCluster observed, List<String> pods) {
     List<String> responding =
-        intact.stream().filter(pod -> observed.node(pod).known().isPresent()).toList();
-    List<String> group =
-        Stream.of(
-                intact.stream().filter(sources::contains),
-                intact.stream().filter(pod -> sources.contains(pod) || isConnected(observed, pod)),
-                // The last running server is connected to no other, but may have all records.
-                responding.stream().filter(_ -> responding.size() == 1))
-            .map(pods -> union(pods, last))
-            .filter(pods -> Collections.disjoint(pods, waiting))
-            .filter(holders::canServeSafely)
-            .findFirst()
-            .orElseGet(() -> union(intact.stream(), last));
-    return among(group, group.size());
-  }
-
-  /**
-   * Returns all pods that have records of a namespace in which some records have lost all current
-   * copies. Older copies are included, because they are the best that remain.
-   */
-  private static List<String> withLastCopies(RecordHolders holders) {
-    return holders.protectedNamespaces().stream()
-        .filter(name -> !holders.haveAllRecords(holders.pods(), name))
-        .flatMap(
-            name -> Stream.concat(holders.intact(name).stream(), holders.withOlderCopies(name)))
+        pods.stream().filter(pod -> observed.node(pod).known().isPresent()).toList();
+    return responding.stream()
+        .filter(pod -> responding.size() == 1 || isConnected(observed, pod))
         .toList();
-  }
-
-  private static List<String> union(Stream<String> pods, List<String> others) {
-    return Stream.concat(pods, others.stream()).distinct().sorted().toList();
   }
 
   /**
@@ -181,32 +162,39 @@ public record RequiredMembers(List<String> pods, int count) {
 
   /** Returns the pods that have not found their data, and wait for the other pods. */
   public List<String> withoutData(SafetyContext context) {
-    // A pod with older copies can be required too, and only the last stable cluster lists it.
-    return HolderFiles.history(context)
-        .flatMap(snapshot -> MissingDataFiles.waiting(snapshot, context.observed()).stream())
-        .distinct()
-        .filter(pods::contains)
-        .toList();
+    return pods.stream().filter(context.records()::waitsWithoutData).toList();
   }
 
   /**
-   * Returns whether the pods that a scale-down has just removed must return. They must if the other
-   * pods no longer have every record. During an outage, they also return if the user has reverted
-   * the scale-down.
+   * Returns whether the pods that a scale-down has just removed must return. They must in three
+   * cases:
+   *
+   * <ul>
+   *   <li>The other pods no longer have every record.
+   *   <li>No cluster serves, and the running servers could form one with the removed pods.
+   *   <li>No cluster serves, and the user has reverted the scale-down.
+   * </ul>
+   *
+   * <p>The running servers may already have every record. They cannot prove that, because a server
+   * without a cluster keeps the migration counters of its last cluster (server 8.1.2).
    */
   public boolean dependOn(Collection<String> removed, SafetyContext context) {
     ObservedCluster observed = context.observed();
     List<String> others = new ArrayList<>(pods);
     others.removeAll(withoutData(context));
-    boolean isOutage = !context.nodes().isEmpty() && FormedCluster.allOf(observed).isEmpty();
-    if (isOutage && observed.names().pods(context.spec()).containsAll(removed)) {
-      others.removeIf(pod -> !removed.contains(pod) && !isConnected(observed, pod));
+    if (!others.removeAll(removed)) {
+      return false;
     }
-    return others.removeAll(removed) && !areAmong(others);
+    List<String> running = available(observed, others);
+    boolean isOutage =
+        !context.nodes().isEmpty() && FormedCluster.allOf(observed).isEmpty() && !areAmong(running);
+    boolean wouldEndOutage = areAmong(Stream.concat(running.stream(), removed.stream()).toList());
+    boolean isReverted = observed.names().pods(context.spec()).containsAll(removed);
+    return !areAmong(others) || (isOutage && (wouldEndOutage || isReverted));
   }
 
   /** Returns whether enough of the pods are among these members. */
   public boolean areAmong(List<String> members) {
-    return pods.stream().filter(members::contains).count() >= count;
+    return new Quorum(pods, count).isMetBy(members);
   }
 }

@@ -2,6 +2,7 @@ package io.acko.domain.disruption.facts;
 
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.status.DisruptionState;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +23,11 @@ public final class RestartDowntime {
   public static Optional<String> describe(ClusterResource resource, DisruptionState state) {
     List<String> names =
         state.lastStable().stream()
-            .flatMap(stable -> stable.storage().replicas().entrySet().stream())
+            .flatMap(stable -> stable.replicas().entrySet().stream())
             .filter(namespace -> namespace.getValue() == 1)
             .map(Map.Entry::getKey)
             .filter(name -> !DataLossOverride.of(resource).covers(name, Loss.UPDATES))
-            .filter(name -> RecordHolders.lossBySpec(resource, name).isEmpty())
+            .filter(name -> NonPersistentNamespaces.lossInRollout(resource, name).isEmpty())
             .toList();
     return names.isEmpty()
         ? Optional.empty()

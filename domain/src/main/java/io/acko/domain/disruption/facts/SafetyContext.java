@@ -2,16 +2,18 @@ package io.acko.domain.disruption.facts;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
+import io.acko.domain.disruption.records.RecordLocations;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
-import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
@@ -35,6 +37,7 @@ import java.util.stream.Stream;
  * <p>{@link #with} adds the {@link Effect} of the disruption to check. The pods that this
  * disruption would stop are called the targets.
  *
+ * @param records where the records are, according to the observation and {@code operatorState}
  * @param ignored pods that are outside the cluster and are excluded from the checks
  * @param members the pods that must form one cluster
  * @param nodes the info responses of the members that responded
@@ -46,6 +49,7 @@ public record SafetyContext(
     RackTopology topology,
     PodRevisionComparison revisions,
     Map<String, PodFacts> pods,
+    RecordLocations records,
     Effect effect,
     Set<String> ignored,
     List<String> members,
@@ -54,7 +58,15 @@ public record SafetyContext(
   /** Classifies the pods of an observation. */
   public static SafetyContext of(
       ObservedCluster observed, PersistedOperatorState state, Instant now) {
-    RackTopology topology = RackTopology.of(observed);
+    return of(observed, state, now, RackTopology.of(observed), PodRevisionComparison.of(observed));
+  }
+
+  private static SafetyContext of(
+      ObservedCluster observed,
+      PersistedOperatorState state,
+      Instant now,
+      RackTopology topology,
+      PodRevisionComparison revisions) {
     PodClassifier classifier = new PodClassifier(observed, state.disruption(), topology);
     Map<String, PodFacts> pods = new TreeMap<>();
     topology.pods().forEach(pod -> pods.put(pod, classifier.classify(pod)));
@@ -63,13 +75,21 @@ public record SafetyContext(
             state,
             now,
             topology,
-            PodRevisionComparison.of(observed),
+            revisions,
             pods,
+            RecordLocations.of(observed, state),
             Effect.NONE,
             /* ignored= */ Set.of(),
             /* members= */ List.of(),
             /* nodes= */ List.of())
         .with(Effect.NONE);
+  }
+
+  /** Returns the facts about the same observation with a later state, and without an effect. */
+  public SafetyContext withOperatorState(PersistedOperatorState later) {
+    return later.equals(operatorState) && effect.equals(Effect.NONE)
+        ? this
+        : of(observed, later, now, topology, revisions);
   }
 
   /**
@@ -86,7 +106,17 @@ public record SafetyContext(
     List<AerospikeNodeInfo> responses =
         expected.stream().flatMap(pod -> node(pod).known().stream()).toList();
     return new SafetyContext(
-        observed, operatorState, now, topology, revisions, pods, next, absent, expected, responses);
+        observed,
+        operatorState,
+        now,
+        topology,
+        revisions,
+        pods,
+        records,
+        next,
+        absent,
+        expected,
+        responses);
   }
 
   /** Returns the context for the eviction of these members. */
@@ -198,6 +228,19 @@ public record SafetyContext(
             .isEmpty();
   }
 
+  /**
+   * Returns whether a PVC whose pod is gone may still have current records. Such a PVC is neither
+   * reported nor marked as stale, and it is not deleted. Until a scale-down is verified, that holds
+   * for every PVC.
+   */
+  public boolean mayBeCurrent(Pvc pvc) {
+    return operatorState.journal().scaleDown().isPresent()
+        || records.mayHaveCurrentRecords(pvc.pod())
+        || (pvc.ordinal() < spec().sizeOf(pvc.rack())
+            && !pvc.object().terminating()
+            && ClusterPvcs.isOfUnfinishedScaleUp(observed, pvc.object()));
+  }
+
   /** Returns whether the pod waits for a local volume whose Kubernetes node is gone. */
   public boolean hasLostVolume(String name) {
     return pod(name).filter(pod -> LostLocalPvcs.block(observed, pod)).isPresent();
@@ -231,14 +274,15 @@ public record SafetyContext(
    * then names the holders of their records.
    */
   public boolean neverFormed() {
-    return operatorState.disruption().lastStable().isEmpty()
-        && operatorState.disruption().holders().isEmpty()
+    return !operatorState.disruption().hasHistory()
         && observed.resource().status().appliedSpec().isEmpty()
-        && NamespaceFacts.recordCounts(this).values().stream().allMatch(count -> count == 0)
         && nodes.stream()
             .flatMap(node -> node.namespaces().known().stream())
             .flatMap(all -> all.values().stream())
-            .noneMatch(ObservedNamespace::hasRecordsWithoutCluster);
+            .noneMatch(
+                one ->
+                    one.hasRecordsWithoutCluster()
+                        || one.masterObjects().map(count -> count > 0).is(true));
   }
 
   /** Returns whether the user accepts this loss in every configured namespace. */

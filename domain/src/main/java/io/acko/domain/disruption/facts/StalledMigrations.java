@@ -4,6 +4,7 @@ import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.status.MigrationStatus;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +65,7 @@ public final class StalledMigrations {
   private static boolean awaitsFreeBlocks(SafetyContext context, List<String> pods) {
     return makeNoProgress(context)
         && pods.stream().allMatch(pod -> FullNodes.getsFreeBlocks(context, pod))
-        && RecordHolders.lostInPlannedRestart(context).isEmpty();
+        && NonPersistentNamespaces.lostInPlannedRestart(context.observed().resource()).isEmpty();
   }
 
   /**

@@ -1,19 +1,17 @@
 package io.acko.domain.disruption.facts;
 
-import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.disruption.records.NamespaceRecords;
+import io.acko.domain.disruption.records.PodStorage;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectNames;
-import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.LocalPvcs;
 import io.acko.domain.state.storage.NamespaceStorage;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.storage.StorageLocation;
-import io.acko.domain.state.storage.SupersededStorage;
-import io.acko.domain.state.topology.PodFailures;
-import io.acko.domain.status.StableClusterSnapshot;
+import io.acko.domain.status.Store;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,7 +24,7 @@ import java.util.stream.Stream;
  * file, for example, a pod with the old name loses its records when it is replaced, and a pod with
  * the new name keeps them. If the user reverts the rename, it is the other way round.
  */
-record SuccessorStorage(SafetyContext context, String pod) {
+public record SuccessorStorage(SafetyContext context, String pod) {
   private static final String NAMESPACE = "the namespace ";
   private static final String REMOVED = "was removed from the spec";
   private static final String PVC_DELETED = "a PVC of the pod is being deleted";
@@ -39,6 +37,19 @@ record SuccessorStorage(SafetyContext context, String pod) {
    * @param edit the fields whose edit has caused this; empty if no edit has
    */
   record Cause(String text, Optional<String> edit) {}
+
+  /**
+   * Returns why the targets would not return with their records of a namespace; empty if they
+   * would. A pod loses its records, for example, if the namespace is only in memory, if the data
+   * files change, or if the PVC is deleted.
+   */
+  public static Optional<String> lossOnStop(SafetyContext context, String namespace) {
+    return context.targetsReturn()
+        ? context.targets().stream()
+            .flatMap(pod -> new SuccessorStorage(context, pod).loss(namespace).stream())
+            .findFirst()
+        : Optional.of("the pod is removed");
+  }
 
   /**
    * Returns why the successor would lack the pod's records of a namespace; empty if it has them.
@@ -56,7 +67,7 @@ record SuccessorStorage(SafetyContext context, String pod) {
   private Optional<String> lossByConfiguration(String namespace) {
     Optional<List<NamespaceStorage>> present = present();
     if (present.isEmpty()) {
-      return RecordHolders.lossBySpec(resource(), namespace)
+      return NonPersistentNamespaces.lossInRollout(resource(), namespace)
           .map(NAMESPACE::concat)
           .or(() -> Optional.of("the new pod may not find them: " + NOT_RECORDED));
     }
@@ -168,82 +179,50 @@ record SuccessorStorage(SafetyContext context, String pod) {
 
   /** Returns whether this very pod, and not only an earlier one of its name, was a member. */
   private boolean isInHistory() {
-    Optional<ObservedPod> found = context.pod(pod);
-    return found.isPresent()
-        && HolderFiles.history(context)
-            .anyMatch(snapshot -> snapshot.pods().containsValue(found.get().uid()));
+    List<Uid> recorded = new ArrayList<>();
+    context.lastStable().ifPresent(stable -> recorded.addAll(stable.pods().values()));
+    context.records().all().stream()
+        .flatMap(records -> records.history().stores().values().stream())
+        .forEach(store -> recorded.add(store.server().pod()));
+    return context.pod(pod).filter(found -> recorded.contains(found.uid())).isPresent();
   }
 
   /**
-   * Returns whether the successor reads the files of each earlier member of this name. If these
+   * Returns whether the successor reads the files of the earlier member of this name. If these
    * files are not recorded, the member is taken to have run the applied spec. After a loss of the
    * status, there is no applied spec either.
    */
   private boolean returnsToFilesOfMember(String namespace) {
     boolean hasAppliedSpec = resource().appliedSpec().isPresent();
-    List<StableClusterSnapshot> history = HolderFiles.history(context).toList();
-    if (history.isEmpty()) {
+    Optional<NamespaceRecords> records = context.records().of(namespace);
+    if (records.isEmpty()) {
       return hasAppliedSpec;
     }
-    return history.stream()
-        .filter(snapshot -> snapshot.pods().containsKey(pod))
-        .allMatch(
-            snapshot ->
-                HolderFiles.recorded(snapshot, pod, namespace)
-                    .map(file -> HolderFiles.reads(desired(), namespace, file))
-                    .orElse(hasAppliedSpec));
+    Store earlier = records.get().history().stores().get(pod);
+    return earlier == null
+        || earlier
+            .file()
+            .map(file -> PodStorage.reads(desired(), namespace, file))
+            .orElse(hasAppliedSpec);
   }
 
   /** Returns the storage that the successor is compared with; empty if it is unknown. */
   private Optional<List<NamespaceStorage>> present() {
     // No new spec is recorded as applied during a stall. A comparison with the pod's own files
     // would therefore block each further increase of the storage.
-    return context.effect().endsStall() ? Optional.of(applied()) : running();
+    return context.effect().endsStall() ? Optional.of(applied()) : storage().running();
   }
 
-  /** Returns the storage with which the pod runs; empty if it is unknown. */
-  Optional<List<NamespaceStorage>> running() {
-    Optional<ObservedPod> found = context.pod(pod);
-    if (found.isEmpty()) {
-      return Optional.empty();
-    }
-    List<ClusterSpec> specs = List.of(appliedSpec(), context.spec());
-    return specs.stream()
-        .filter(spec -> PodFailures.hasRevision(found.get(), spec, resource().names()))
-        .findFirst()
-        .or(() -> specs.stream().filter(spec -> hasFilesOf(found.get(), spec)).findFirst())
-        .map(this::storageIn)
-        .or(() -> SupersededStorage.of(context.observed(), found.get()));
-  }
-
-  /** Returns whether the pod has the configuration file of the spec, on the same volumes. */
-  private boolean hasFilesOf(ObservedPod found, ClusterSpec spec) {
-    ObjectNames names = resource().names();
-    return spec.rack(found.rack())
-        .filter(rack -> ServerConfig.of(spec, rack).hash(names).equals(found.runningHash()))
-        .filter(rack -> !NamespaceStorage.isOnOtherVolumes(found, spec, rack, names))
-        .isPresent();
-  }
-
-  List<NamespaceStorage> desired() {
-    return storageIn(context.spec());
+  private List<NamespaceStorage> desired() {
+    return storage().desired();
   }
 
   private List<NamespaceStorage> applied() {
-    return storageIn(appliedSpec());
+    return storage().applied();
   }
 
-  private List<NamespaceStorage> storageIn(ClusterSpec spec) {
-    Rack rack =
-        context
-            .pod(pod)
-            .map(found -> resource().rack(found.rack()))
-            .orElseGet(() -> context.topology().rackOf(pod));
-    return NamespaceStorage.of(spec, spec.rackOr(rack), resource().names());
-  }
-
-  private ClusterSpec appliedSpec() {
-    return resource().appliedSpec().orElse(context.spec());
+  private PodStorage storage() {
+    return new PodStorage(context.observed(), pod);
   }
 
   private ClusterResource resource() {

@@ -1,11 +1,15 @@
 package io.acko.domain.disruption.tracking;
 
+import io.acko.domain.disruption.facts.NamespacePresence;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.records.FormedCluster;
+import io.acko.domain.disruption.records.NamespaceRecords;
+import io.acko.domain.disruption.records.RecordLocations;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
-import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.placement.Placements;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Uid;
@@ -15,13 +19,16 @@ import io.acko.domain.state.storage.InheritedPvcs;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.topology.RackStatefulSet;
-import io.acko.domain.status.StableClusterSnapshot;
-import io.acko.domain.status.StorageSnapshot;
+import io.acko.domain.status.NamespaceHistory;
+import io.acko.domain.status.RecordedServer;
+import io.acko.domain.status.Store;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Reconstructs which pods hold the records of a cluster whose status has no history.
@@ -38,10 +45,11 @@ final class AssumedHolders {
   private AssumedHolders() {}
 
   /**
-   * Returns the members that a ConfigMap lists as having data; empty if no ConfigMap does, or if
-   * none of these members has a PVC any more. A new cluster has no such entry.
+   * Returns the history with the members that a ConfigMap lists as having data; empty if no
+   * ConfigMap does, or if none of these members has a PVC any more. A new cluster has no such
+   * entry.
    */
-  static Optional<StableClusterSnapshot> inConfigMaps(SafetyContext context) {
+  static SortedMap<String, NamespaceHistory> inConfigMaps(SafetyContext context) {
     ObservedCluster observed = context.observed();
     Optional<JsonObject> published =
         observed
@@ -52,19 +60,19 @@ final class AssumedHolders {
             .findFirst();
     List<String> members = published.map(StartupFiles::members).orElse(List.of());
     if (members.stream().allMatch(pod -> pvcsOf(observed, pod).isEmpty())) {
-      return Optional.empty();
+      return Collections.emptySortedMap();
     }
     // With five members of which four are required, for example, each record has two copies.
     int required = StartupFiles.number(published.get(), StartupFiles.REQUIRED_MEMBERS).orElse(1);
-    return Optional.of(snapshot(context, members, members.size() - required + 1));
+    return history(context, members, members.size() - required + 1);
   }
 
   /**
-   * Returns the pods whose PVCs are older than their StatefulSet, which may not exist yet; empty if
-   * there are none. Those PVCs may be blank, so the result matters only once a cluster serves
-   * records without these pods.
+   * Returns the history with the pods whose PVCs are older than their StatefulSet, which may not
+   * exist yet. Those PVCs may be blank, so the result is empty unless a cluster serves without pods
+   * that could have all copies of a record.
    */
-  static Optional<StableClusterSnapshot> onOlderPvcs(SafetyContext context) {
+  static SortedMap<String, NamespaceHistory> onOlderPvcs(SafetyContext context) {
     ObservedCluster observed = context.observed();
     List<String> pods = new ArrayList<>(InheritedPvcs.of(observed).pods());
     for (RackStatefulSet set : context.topology().statefulSets()) {
@@ -73,63 +81,74 @@ final class AssumedHolders {
               pod -> pvcsOf(observed, pod).stream().anyMatch(pvc -> pvc.isOlderThan(set.object())))
           .forEach(pods::add);
     }
-    return pods.isEmpty() ? Optional.empty() : Optional.of(snapshot(context, pods, pods.size()));
+    SortedMap<String, NamespaceHistory> assumed = history(context, pods, pods.size());
+    RecordLocations locations =
+        RecordLocations.of(
+            observed, context.operatorState().withDisruption(one -> one.withNamespaces(assumed)));
+    boolean isMissed =
+        FormedCluster.allOf(observed).stream()
+            .filter(FormedCluster::isFullyObserved)
+            .anyMatch(one -> locations.stored().stream().anyMatch(all -> lacksRecords(one, all)));
+    return isMissed ? assumed : Collections.emptySortedMap();
+  }
+
+  private static boolean lacksRecords(FormedCluster cluster, NamespaceRecords records) {
+    List<String> withRecords = cluster.pods().stream().filter(records.intact()::contains).toList();
+    return !records.history().placements().isComplete(withRecords);
   }
 
   /**
-   * Returns the snapshot of these pods, for the namespaces that are stored on PVCs.
+   * Returns the history of each namespace that is stored on PVCs.
    *
-   * @param copies the most copies that every record is known to have. If it is 1, each pod may have
-   *     the only copy of a record
+   * @param copies the most copies that every record is known to have
    */
-  private static StableClusterSnapshot snapshot(
+  private static SortedMap<String, NamespaceHistory> history(
       SafetyContext context, List<String> pods, int copies) {
-    ObservedCluster observed = context.observed();
-    SortedMap<String, Integer> replicas =
+    SortedMap<String, Integer> factors =
         new TreeMap<>(ReplicationFactors.of(context.spec()).byNamespace());
-    replicas
+    factors
         .keySet()
-        .removeAll(NonPersistentNamespaces.namespaces(context.spec(), observed.names()));
-    replicas.replaceAll(
-        (_, factor) -> Math.min(Math.min(factor, pods.size()), Math.max(2, copies)));
-
-    SortedMap<String, Uid> uids = new TreeMap<>();
-    SortedMap<String, String> containers = new TreeMap<>();
-    SortedMap<String, String> pvcs = new TreeMap<>();
-    for (String name : pods) {
-      Optional<ObservedPod> running =
-          context
-              .pod(name)
-              .filter(pod -> pod.isServerStarted() && !pod.containers().reportedMissingData());
-      uids.put(name, running.map(ObservedPod::uid).orElse(EARLIER_POD));
-      running
-          .flatMap(pod -> pod.containers().containerRunId())
-          .ifPresent(id -> containers.put(name, id));
-      pvcs.putAll(pvcUids(observed, name));
-    }
-    return new StableClusterSnapshot(
-        StableClusterSnapshot.NEVER_OBSERVED,
-        uids,
-        context.now(),
-        new StorageSnapshot(replicas, containers, pvcs),
-        copies <= 1 && pods.size() > 1 ? pods : List.of());
+        .removeAll(NonPersistentNamespaces.namespaces(context.spec(), context.observed().names()));
+    SortedMap<String, NamespaceHistory> all = new TreeMap<>();
+    factors.forEach(
+        (name, factor) -> {
+          List<String> holders = NamespacePresence.podsWithNamespace(context, pods, name);
+          SortedMap<String, Store> stores = new TreeMap<>();
+          holders.forEach(pod -> stores.put(pod, store(context, pod, name)));
+          if (!holders.isEmpty()) {
+            all.put(
+                name,
+                NamespaceHistory.startingAt(context.now())
+                    .withPlacements(Placements.of(holders, Math.min(factor, copies)))
+                    .withStores(stores));
+          }
+        });
+    return all;
   }
 
-  /**
-   * Returns the UID of each PVC of the pod. If a PVC with data files is gone, it counts as emptied.
-   */
-  private static SortedMap<String, String> pvcUids(ObservedCluster observed, String pod) {
+  /** A store counts as emptied if a PVC with its data files is gone. */
+  private static Store store(SafetyContext context, String pod, String namespace) {
+    RecordedServer server =
+        context
+            .pod(pod)
+            .filter(one -> one.isServerStarted() && !one.containers().reportedMissingData())
+            .map(one -> new RecordedServer(one.uid(), one.containers().containerRunId()))
+            .orElse(new RecordedServer(EARLIER_POD, Optional.empty()));
+    SortedMap<String, Uid> pvcs = new TreeMap<>();
+    pvcsOf(context.observed(), pod).forEach(pvc -> pvcs.put(pvc.ref().name(), pvc.uid()));
+    boolean lacksPvc =
+        dataPvcs(context.observed(), pod, namespace).anyMatch(name -> !pvcs.containsKey(name));
+    return new Store(server, pvcs, /* file= */ Optional.empty(), lacksPvc);
+  }
+
+  private static Stream<String> dataPvcs(ObservedCluster observed, String pod, String namespace) {
     ObjectNames names = observed.names();
-    SortedMap<String, String> uids = new TreeMap<>();
-    observed.spec().racks().stream()
+    return observed.spec().racks().stream()
         .filter(rack -> pod.startsWith(names.statefulSet(rack.id()).name() + "-"))
         .flatMap(rack -> NamespaceStorage.of(observed.spec(), rack, names).stream())
-        .filter(namespace -> namespace.lossOnRestart().isEmpty())
-        .flatMap(namespace -> namespace.files().stream())
-        .map(file -> ObjectNames.pvc(file.volume(), pod).name())
-        .forEach(pvc -> uids.put(pvc, StorageSnapshot.EMPTIED));
-    pvcsOf(observed, pod).forEach(pvc -> uids.put(pvc.ref().name(), pvc.uid().text()));
-    return uids;
+        .filter(storage -> storage.name().equals(namespace))
+        .flatMap(storage -> storage.files().stream())
+        .map(file -> ObjectNames.pvc(file.volume(), pod).name());
   }
 
   /** A PVC counts even if it is not bound, because a restored one may bind only with its pod. */

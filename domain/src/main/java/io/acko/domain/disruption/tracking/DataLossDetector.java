@@ -3,20 +3,17 @@ package io.acko.domain.disruption.tracking;
 import io.acko.domain.disruption.checks.NodeLossChecks;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
-import io.acko.domain.disruption.facts.FormedCluster;
-import io.acko.domain.disruption.facts.HolderFiles;
-import io.acko.domain.disruption.facts.NamespaceFacts;
-import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
-import io.acko.domain.disruption.facts.ServerFate;
-import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.observation.ObservedNamespace;
-import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.disruption.records.FormedCluster;
+import io.acko.domain.disruption.records.NamespaceRecords;
+import io.acko.domain.disruption.records.ServerFate;
+import io.acko.domain.disruption.records.StoreInspection;
+import io.acko.domain.placement.Placement;
 import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.NamespaceHistory;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.StableClusterSnapshot;
-import io.acko.domain.status.StorageSnapshot;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,8 +26,7 @@ import java.util.stream.Stream;
 /**
  * Detects that records may have been lost, which Community Edition does not report.
  *
- * <p>Whenever the cluster is stable, the operator records its pods, containers and PVCs. This class
- * compares each later observation with that snapshot, and finds three kinds of loss:
+ * <p>It looks for three kinds of loss in the {@link NamespaceRecords} of each namespace:
  *
  * <ul>
  *   <li>The storage of all replicas of a record is gone.
@@ -43,65 +39,16 @@ public final class DataLossDetector {
   private DataLossDetector() {}
 
   /**
-   * Returns a snapshot of the replicas, containers, PVCs and data files of these members. Their
-   * migrations must have finished.
-   */
-  static StorageSnapshot snapshot(SafetyContext context, List<String> members) {
-    SortedMap<String, Integer> replicas = new TreeMap<>();
-    for (String name : NamespaceFacts.names(context)) {
-      List<ObservedNamespace> reported =
-          members.stream().flatMap(pod -> namespace(context, pod, name).stream()).toList();
-      List<Integer> factors =
-          reported.stream().flatMap(one -> one.replicationFactor().known().stream()).toList();
-      if (factors.size() == members.size()) {
-        // A lower configured factor drops the other replicas at the next rebalance.
-        replicas.put(
-            name,
-            reported.stream()
-                .flatMap(one -> one.configuredReplicationFactor().known().stream())
-                .reduce(Collections.min(factors), Math::min));
-      }
-    }
-    SortedMap<String, String> containers = new TreeMap<>();
-    for (String name : members) {
-      context
-          .pod(name)
-          .flatMap(pod -> pod.containers().containerRunId())
-          .ifPresent(id -> containers.put(name, id));
-    }
-    SortedMap<String, String> pvcs = new TreeMap<>();
-    ClusterPvcs.of(context.observed()).all().stream()
-        .filter(pvc -> members.contains(pvc.pod()))
-        .forEach(pvc -> pvcs.put(pvc.object().ref().name(), pvc.object().uid().text()));
-    return new StorageSnapshot(replicas, containers, pvcs, HolderFiles.of(context, members));
-  }
-
-  private static Optional<ObservedNamespace> namespace(
-      SafetyContext context, String pod, String name) {
-    return context
-        .node(pod)
-        .flatMap(AerospikeNodeInfo::namespaces)
-        .known()
-        .map(all -> all.get(name));
-  }
-
-  /**
-   * Returns the loss to report in the status. A loss that the user has accepted is reported only
-   * until the cluster is stable.
+   * Returns the loss to report in the status, which is either a new one or the one that the status
+   * already has.
    *
-   * @param context the new observation, with the stable snapshot that was stored before it
-   * @param updated the state after this observation
+   * @param context the new observation, with a history that has not dropped any store yet
    */
-  static Optional<PossibleDataLoss> track(SafetyContext context, DisruptionState updated) {
+  static Optional<PossibleDataLoss> toReport(SafetyContext context) {
     PersistedOperatorState stored = context.operatorState();
     Optional<PossibleDataLoss> reported =
         stored.possibleDataLoss().filter(loss -> !hasVolumeReturned(context, loss));
-    Optional<PossibleDataLoss> detected =
-        stored
-            .disruption()
-            .lastStable()
-            .or(stored.disruption()::holders)
-            .flatMap(stable -> detect(context, stable, updated));
+    Optional<PossibleDataLoss> detected = detect(context, reported);
     // The status has room for one loss, and an accepted loss must not displace another one.
     boolean isNew =
         detected.isPresent()
@@ -109,19 +56,46 @@ public final class DataLossDetector {
                 || isAccepted(context, reported.get())
                 || !(isAccepted(context, detected.get())
                     || includes(reported.get(), detected.get())));
-    Optional<PossibleDataLoss> latest = isNew ? detected : reported;
-    return latest
-        .filter(loss -> context.now().isBefore(loss.time().plus(PossibleDataLoss.RETENTION)))
-        .filter(loss -> !updated.lostNodes().isEmpty() || !isAccepted(context, loss));
+    return isNew ? detected : reported;
+  }
+
+  /**
+   * Returns whether the status keeps a report. A loss that the user has accepted is reported only
+   * until the cluster is stable.
+   *
+   * @param context the facts from which the loss was detected
+   * @param updated the state after this observation
+   */
+  static boolean lasts(PossibleDataLoss loss, SafetyContext context, DisruptionState updated) {
+    return context.now().isBefore(loss.time().plus(PossibleDataLoss.RETENTION))
+        && (!updated.lostNodes().isEmpty() || !isAccepted(context, loss));
   }
 
   /**
    * Returns whether enough of the volumes that were reported as lost are back under new PVCs. The
-   * report is then dropped. If the loss also has another cause, it is detected again.
+   * report is then dropped. If the loss also has another cause, it is detected again. Only a loss
+   * since the cluster was last stable can end in this way.
    */
   private static boolean hasVolumeReturned(SafetyContext context, PossibleDataLoss loss) {
+    Optional<StableClusterSnapshot> stable =
+        context.lastStable().filter(one -> !loss.time().isBefore(one.since()));
     return loss.kind() == PossibleDataLoss.Kind.STORAGE_LOST
-        && RecordHolders.haveVolumesReturned(context, loss);
+        && stable.isPresent()
+        && loss.namespaces().stream()
+            .map(context.records()::of)
+            .allMatch(
+                one -> one.filter(all -> hasCopiesAgain(all, loss, stable.get())).isPresent());
+  }
+
+  private static boolean hasCopiesAgain(
+      NamespaceRecords records, PossibleDataLoss loss, StableClusterSnapshot stable) {
+    List<String> stillLost =
+        loss.pods().stream()
+            .filter(
+                pod -> records.inspect(pod).filter(StoreInspection::hasRetainedVolume).isEmpty())
+            .toList();
+    return stillLost.size() < loss.pods().size()
+        && stillLost.size() < stable.replicas().getOrDefault(records.name(), 1);
   }
 
   /**
@@ -182,85 +156,100 @@ public final class DataLossDetector {
   }
 
   /**
-   * Looks for a loss since the snapshot, from the most serious kind to the least: lost storage,
-   * overwritten records, unflushed writes. Lost storage comes last instead if the user has accepted
-   * that loss in all affected namespaces.
+   * Looks for a loss, from the most serious kind to the least: lost storage, overwritten records,
+   * unflushed writes. Lost storage comes last instead if the user has accepted that loss in all
+   * affected namespaces.
    */
   private static Optional<PossibleDataLoss> detect(
-      SafetyContext context, StableClusterSnapshot stable, DisruptionState updated) {
-    SortedMap<String, List<String>> affected = new TreeMap<>();
-    RecordHolders holders = RecordHolders.latest(context).orElseThrow();
-    for (String name : stable.storage().replicas().keySet()) {
-      List<String> lost = withoutRecords(holders, name, updated);
-      if (holders.couldHoldAllCopies(lost, name)) {
-        affected.put(name, lost);
-      }
-    }
-    Instant time =
-        context
-            .operatorState()
-            .possibleDataLoss()
-            .map(PossibleDataLoss::time)
-            // Keep the reported time during one incident. Also keep it if the clock was set back,
-            // or each reconcile would write a new time to the status.
-            .filter(
-                known -> stable.since().isBefore(known) || !stable.since().isBefore(context.now()))
-            .orElse(context.now());
-    Optional<PossibleDataLoss> records = lossOf(affected, time, PossibleDataLoss.Kind.STORAGE_LOST);
+      SafetyContext context, Optional<PossibleDataLoss> reported) {
+    Instant time = timeOfIncident(context);
+    Optional<PossibleDataLoss> records = lostStorage(context, reported, time);
     // An accepted loss, such as that of a cache, must not hide a loss in the other namespace.
     return records.isEmpty() || isAccepted(context, records.get())
-        ? overwritten(holders, time)
-            .or(() -> recentWrites(holders, updated, time))
-            .or(() -> records)
+        ? overwritten(context, time).or(() -> recentWrites(context, time)).or(() -> records)
         : records;
   }
 
   /**
-   * Returns the holders whose records of a namespace may be gone.
-   *
-   * <p>A recovery proves only that the cluster has the stored records. If a pod has lost its memory
-   * meanwhile, an absent pod may have the last copy of some records in memory. That pod counts as
-   * soon as the cluster has recovered without it, because the history then forgets both pods.
+   * Keeps the reported time during one incident. It also keeps it if the clock was set back, or
+   * each reconcile would write a new time to the status.
    */
-  private static List<String> withoutRecords(
-      RecordHolders holders, String namespace, DisruptionState updated) {
-    List<String> emptied = holders.emptied(namespace, updated.refill());
-    if (emptied.isEmpty() || holders.storedReplicas().containsKey(namespace)) {
-      return emptied;
+  private static Instant timeOfIncident(SafetyContext context) {
+    Instant start =
+        context
+            .lastStable()
+            .map(StableClusterSnapshot::since)
+            .or(
+                () ->
+                    context.records().all().stream().map(one -> one.history().since()).findFirst())
+            .orElse(context.now());
+    return context
+        .operatorState()
+        .possibleDataLoss()
+        .map(PossibleDataLoss::time)
+        .filter(known -> start.isBefore(known) || !start.isBefore(context.now()))
+        .orElse(context.now());
+  }
+
+  /**
+   * Finds the namespaces in which the stores that may be lost could have all copies of a record.
+   */
+  private static Optional<PossibleDataLoss> lostStorage(
+      SafetyContext context, Optional<PossibleDataLoss> reported, Instant time) {
+    // The history drops the store of a pod that has returned empty, but the report still names it.
+    List<String> named =
+        reported
+            .filter(loss -> loss.kind() == PossibleDataLoss.Kind.STORAGE_LOST)
+            .filter(loss -> loss.time().equals(time) && !isAccepted(context, loss))
+            .map(PossibleDataLoss::pods)
+            .orElse(List.of());
+    SortedMap<String, List<String>> affected = new TreeMap<>();
+    for (NamespaceRecords records : namespacesToKeep(context)) {
+      List<String> lost = records.mayBeLost();
+      if (records.couldHoldAllCopies(lost)) {
+        affected.put(records.name(), Stream.concat(lost.stream(), named.stream()).toList());
+      }
     }
-    Stream<String> forgotten =
-        updated.holders().stream()
-            .flatMap(
-                later -> holders.pods().stream().filter(pod -> !later.pods().containsKey(pod)));
-    return Stream.concat(emptied.stream(), forgotten).distinct().toList();
+    return lossOf(affected, time, PossibleDataLoss.Kind.STORAGE_LOST);
+  }
+
+  /** A hibernation starts only if the user has accepted the loss of what is not stored. */
+  private static List<NamespaceRecords> namespacesToKeep(SafetyContext context) {
+    return hibernates(context) ? context.records().stored() : context.records().all();
+  }
+
+  private static boolean hibernates(SafetyContext context) {
+    return context.operatorState().hibernation().isPresent();
   }
 
   /**
    * Finds the namespaces that were served while some stored records had no current, running copy.
    */
-  private static Optional<PossibleDataLoss> overwritten(RecordHolders holders, Instant time) {
-    SafetyContext context = holders.context();
-    List<FormedCluster> formedSince =
-        FormedCluster.allOf(context.observed()).stream()
-            .filter(cluster -> !cluster.key().equals(holders.snapshot().clusterKey()))
-            .toList();
-    if (formedSince.isEmpty() || context.operatorState().hibernation().isPresent()) {
+  private static Optional<PossibleDataLoss> overwritten(SafetyContext context, Instant time) {
+    if (hibernates(context)) {
       return Optional.empty();
     }
-    // Each side of a split may have a copy of every record. It still misses the updates on the
-    // other side, and only one version of a record survives when the sides join.
-    boolean isSplit =
-        formedSince.stream()
-                .filter(FormedCluster::isFullyObserved)
-                .filter(cluster -> !Collections.disjoint(cluster.pods(), holders.intact()))
-                .count()
-            > 1;
+    List<FormedCluster> clusters = FormedCluster.allOf(context.observed());
     SortedMap<String, List<String>> affected = new TreeMap<>();
-    for (String name : holders.storedReplicas().keySet()) {
+    for (NamespaceRecords records : context.records().all()) {
+      String name = records.name();
+      List<FormedCluster> formedSince =
+          clusters.stream()
+              .filter(cluster -> !cluster.key().equals(records.history().clusterKey()))
+              .filter(_ -> records.isStored())
+              .toList();
+      // Each side of a split may have a copy of every record. It still misses the updates on the
+      // other side, and only one version of a record survives when the sides join.
+      boolean isSplit =
+          formedSince.stream()
+                  .filter(FormedCluster::isFullyObserved)
+                  .filter(cluster -> !Collections.disjoint(cluster.pods(), records.intact()))
+                  .count()
+              > 1;
       for (FormedCluster cluster : formedSince) {
-        List<String> missed = missedBy(cluster, holders, name);
+        List<String> missed = missedBy(cluster, records);
         boolean lacksRecords =
-            holders.couldHoldAllCopies(missed, name) && holders.mayOverwrite(cluster.pods(), name);
+            records.couldHoldAllCopies(missed) && records.mayBeOverwrittenBy(cluster.pods());
         if ((isSplit || lacksRecords)
             && !isAccepted(context, name, missed, PossibleDataLoss.Kind.OVERWRITTEN)) {
           affected.computeIfAbsent(name, _ -> new ArrayList<>()).addAll(missed);
@@ -274,22 +263,33 @@ public final class DataLossDetector {
    * Returns the pods whose stored records were, or may have been, missing from the cluster while it
    * served clients.
    */
-  private static List<String> missedBy(
-      FormedCluster cluster, RecordHolders holders, String namespace) {
-    // Restarted servers do not report in which order they came back. Unless min-cluster-size
-    // prevented it, the first server may have served alone before the operator could see that.
-    List<String> intact = holders.intact(namespace);
-    int minimum = lowestMinimum(cluster, intact);
-    boolean wasUnguarded =
-        minimum <= holders.pods().size() - holders.replicas(namespace)
-            || mayHaveTakenTurns(holders, minimum);
-    return holders.pods().stream()
+  private static List<String> missedBy(FormedCluster cluster, NamespaceRecords records) {
+    List<String> intact = records.intact();
+    List<String> mayHaveReturnedLate =
+        wasUnguarded(cluster, records) ? records.stopped() : List.of();
+    return records.holders().stream()
         .filter(
             pod ->
                 !intact.contains(pod)
                     || (cluster.isFullyObserved() && !cluster.pods().contains(pod))
-                    || (wasUnguarded && holders.hasStopped(pod)))
+                    || mayHaveReturnedLate.contains(pod))
         .toList();
+  }
+
+  /**
+   * Returns whether the minimum of these servers was too low to keep an incomplete cluster from
+   * forming. Restarted servers do not report in which order they came back, so such a cluster may
+   * have served before the operator could see it.
+   */
+  private static boolean wasUnguarded(FormedCluster cluster, NamespaceRecords records) {
+    List<String> intact = records.intact();
+    for (Placement placement : records.history().placements().all()) {
+      List<String> counting = placement.stores().stream().filter(intact::contains).toList();
+      if (lowestMinimum(cluster, counting) <= placement.stores().size() - placement.copies()) {
+        return true;
+      }
+    }
+    return mayHaveTakenTurns(records, lowestMinimum(cluster, intact));
   }
 
   /**
@@ -315,11 +315,12 @@ public final class DataLossDetector {
    * without such a record, it cannot tell which of them served last. That does not apply to the
    * start of a restored cluster, whose pods were never seen to stop.
    */
-  private static boolean mayHaveTakenTurns(RecordHolders holders, int minimum) {
-    return 2 * minimum <= holders.pods().size()
-        && holders.snapshot().sources().isEmpty()
-        && !holders.snapshot().clusterKey().equals(StableClusterSnapshot.NEVER_OBSERVED)
-        && holders.pods().stream().allMatch(holders::hasStopped);
+  private static boolean mayHaveTakenTurns(NamespaceRecords records, int minimum) {
+    NamespaceHistory history = records.history();
+    return 2 * minimum <= records.holders().size()
+        && history.placements().all().size() == 1
+        && !history.clusterKey().equals(NamespaceHistory.NEVER_OBSERVED)
+        && records.stopped().equals(records.holders());
   }
 
   /**
@@ -333,27 +334,24 @@ public final class DataLossDetector {
    *       pod's copy for complete, and drop the partial one (partition_balance.c).
    * </ul>
    */
-  private static Optional<PossibleDataLoss> recentWrites(
-      RecordHolders holders, DisruptionState updated, Instant time) {
-    SafetyContext context = holders.context();
-    StableClusterSnapshot snapshot = holders.snapshot();
-    List<String> stopped = holders.pods().stream().filter(holders::hasStopped).toList();
-    List<String> killed = killed(holders);
-    boolean allStopped = stopped.size() == snapshot.pods().size();
+  private static Optional<PossibleDataLoss> recentWrites(SafetyContext context, Instant time) {
     SortedMap<String, List<String>> affected = new TreeMap<>();
-    for (String name : snapshot.storage().replicas().keySet()) {
-      List<String> emptied = holders.emptied(name, updated.refill());
+    for (NamespaceRecords records : namespacesToKeep(context)) {
+      List<String> stopped = records.stopped();
+      List<String> killed = killed(context, records);
+      List<String> emptied = records.mayBeLost();
       List<String> behind =
           stopped.stream()
               .filter(pod -> emptied.contains(pod) || context.node(pod).known().isPresent())
               .toList();
-      if ((allStopped && !killed.isEmpty()) || holders.couldHoldAllCopies(killed, name)) {
-        affected.put(name, killed);
+      boolean allStopped = stopped.equals(records.holders());
+      if ((allStopped && !killed.isEmpty()) || records.couldHoldAllCopies(killed)) {
+        affected.put(records.name(), killed);
       } else if (!emptied.isEmpty()
-          && !holders.couldHoldAllCopies(emptied, name)
-          && holders.couldHoldAllCopies(behind, name)
-          && context.operatorState().hibernation().isEmpty()) {
-        affected.put(name, behind);
+          && !records.couldHoldAllCopies(emptied)
+          && records.couldHoldAllCopies(behind)
+          && !hibernates(context)) {
+        affected.put(records.name(), behind);
       }
     }
     affected.keySet().removeAll(context.dataLossOverride().caches());
@@ -368,16 +366,15 @@ public final class DataLossDetector {
    * It therefore counts once a cluster has formed without it. The report cannot wait for certainty,
    * because the operator forgets both failures when that cluster has recovered.
    */
-  private static List<String> killed(RecordHolders holders) {
-    SafetyContext context = holders.context();
+  private static List<String> killed(SafetyContext context, NamespaceRecords records) {
     List<FormedCluster> clusters =
         FormedCluster.allOf(context.observed()).stream()
             .filter(FormedCluster::isFullyObserved)
             .toList();
     List<String> killed = new ArrayList<>();
     List<String> leftOut = new ArrayList<>();
-    for (String pod : holders.pods()) {
-      ServerFate fate = ServerFate.of(context, holders.snapshot(), pod);
+    for (String pod : records.holders()) {
+      ServerFate fate = records.fate(pod);
       if (fate == ServerFate.KILLED) {
         killed.add(pod);
       } else if (fate == ServerFate.UNKNOWN

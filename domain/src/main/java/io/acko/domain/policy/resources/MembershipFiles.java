@@ -3,17 +3,18 @@ package io.acko.domain.policy.resources;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.MinClusterSize;
-import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RequiredMembers;
+import io.acko.domain.disruption.records.NamespaceRecords;
+import io.acko.domain.disruption.records.StoreState;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.ReplicatedStorage;
 import io.acko.domain.status.DisruptionState;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -56,15 +57,18 @@ final class MembershipFiles {
       return withoutRequirement(rack).overlaidBy(isDefault ? JsonObject.EMPTY : size);
     }
     RequiredMembers required = minimum.required().get();
-    Optional<RecordHolders> holders = RecordHolders.latest(context.safety());
     // A pod that misses a file waits for all other members. Two pods that have both lost a
     // namespace, but are required for the other one, would then wait for each other.
     List<String> kept =
-        holders.map(known -> known.namespacesKeptBy(required.pods())).orElse(List.of());
+        context.safety().records().protectedByMinimum().stream()
+            .filter(
+                one -> required.pods().stream().noneMatch(pod -> one.state(pod) == StoreState.GONE))
+            .map(NamespaceRecords::name)
+            .toList();
     JsonObject entries =
         size.overlaidBy(requirement(required)).overlaidBy(requiredPaths(rack, kept));
     // No other pod has copies that an empty server could replace, so the pod need not wait.
-    return holders.isPresent() && isOnlyPod(required)
+    return hasHistory() && isOnlyPod(required)
         ? entries.without(StartupFiles.REQUIRED_MEMBERS)
         : entries;
   }
@@ -89,7 +93,7 @@ final class MembershipFiles {
             .stream()
             .map(path -> path + "\n")
             .collect(Collectors.joining());
-    return paths.isEmpty() || RecordHolders.latest(context.safety()).isEmpty()
+    return paths.isEmpty() || !hasHistory()
         ? JsonObject.EMPTY
         : JsonObject.of(StartupFiles.MEMBERS_HAVE_DATA, paths);
   }
@@ -130,7 +134,7 @@ final class MembershipFiles {
     return context
         .owned(context.names().configMap(rack))
         .map(configMap -> configMap.body().map("data"))
-        .filter(data -> history.holders().isPresent() && data.has(StartupFiles.MEMBERS_HAVE_DATA))
+        .filter(data -> history.hasHistory() && data.has(StartupFiles.MEMBERS_HAVE_DATA))
         .map(StartupFiles::members)
         .orElse(List.of());
   }
@@ -139,11 +143,12 @@ final class MembershipFiles {
   private List<String> keptNamespaces() {
     return ServerConfig.namespaceNames(context.spec()).stream()
         .filter(name -> !context.spec().lifecycle().cacheNamespaces().contains(name))
-        .filter(
-            name ->
-                RecordHolders.lossBySpec(appliedSpec(), context.spec(), context.names(), name)
-                    .isEmpty())
+        .filter(name -> NonPersistentNamespaces.lossInRollout(context.resource(), name).isEmpty())
         .toList();
+  }
+
+  private boolean hasHistory() {
+    return context.operatorState().disruption().hasHistory();
   }
 
   private ClusterSpec appliedSpec() {

@@ -1,6 +1,5 @@
 package io.acko.domain.policy.resources;
 
-import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.PvcManifest;
 import io.acko.domain.observation.ObservedCluster;
@@ -207,7 +206,7 @@ public final class PvcPolicy implements ReconcilePolicy {
     return set.map(one -> one.isObserved() && pvc.ordinal() >= one.retainedReplicas())
             .orElseGet(() -> spec.rack(pvc.rack()).isEmpty())
         && !InheritedPvcs.of(context.observed()).isUnlistedRack(pvc.rack())
-        && !RecordHolders.mayBeCurrent(context.safety(), pvc);
+        && !context.safety().mayBeCurrent(pvc);
   }
 
   private static boolean hasPod(ObservedCluster observed, Pvc pvc) {

@@ -89,7 +89,7 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
   private static boolean wouldRestoreFormerMember(ReconcileContext context) {
     DisruptionState history = context.operatorState().disruption();
     return history.lastStable().isPresent()
-        && context.topology().scaledDownManually().stream()
+        && context.topology().lackingMembers().stream()
             .anyMatch(set -> history.replicasOf(set.name()) < set.retainedReplicas());
   }
 

@@ -1,6 +1,5 @@
 package io.acko.domain.policy.rollout;
 
-import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.Rack;
@@ -38,6 +37,6 @@ final class BlockedScaleUp {
   private static boolean mayBeCurrent(ReconcileContext context, String pod) {
     return context.pvcs().all().stream()
         .filter(pvc -> pvc.pod().equals(pod))
-        .anyMatch(pvc -> RecordHolders.mayBeCurrent(context.safety(), pvc));
+        .anyMatch(pvc -> context.safety().mayBeCurrent(pvc));
   }
 }

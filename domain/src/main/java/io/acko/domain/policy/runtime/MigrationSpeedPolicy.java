@@ -117,7 +117,7 @@ public final class MigrationSpeedPolicy implements ReconcilePolicy {
     }
     StableClusterSnapshot stable = state.lastStable().get();
     return !stable.pods().keySet().equals(Set.copyOf(context.safety().members()))
-        || !stable.storage().replicas().equals(ReplicationFactors.of(context.spec()).byNamespace());
+        || !stable.replicas().equals(ReplicationFactors.of(context.spec()).byNamespace());
   }
 
   private static boolean mayOverloadDisk(ObservedNamespace namespace) {

@@ -3,7 +3,7 @@ package io.acko.domain.policy.safety;
 import io.acko.domain.api.Provisional;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
-import io.acko.domain.disruption.facts.RecordHolders;
+import io.acko.domain.disruption.facts.DepartingPods;
 import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Obstacle;
@@ -100,7 +100,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
    * each pod that it restarts, because a pod that a drain or a user recreates keeps its files.
    */
   private static Optional<PolicyResult> reverted(ReconcileContext context) {
-    return RevertedStorage.find(context.observed(), RecordHolders.mayHoldOnlyCopy(context.safety()))
+    return RevertedStorage.find(context.observed(), DepartingPods.mayHoldOnlyCopy(context.safety()))
         .flatMap(
             one -> unlessOverridden(context, Stream.of(one.namespace()), one.problem()).stream())
         .findFirst();

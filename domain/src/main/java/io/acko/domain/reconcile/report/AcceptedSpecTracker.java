@@ -1,6 +1,6 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.disruption.facts.RecordHolders;
+import io.acko.domain.disruption.facts.DepartingPods;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;
@@ -11,6 +11,7 @@ import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedMembers;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.DynamicConfigRollout;
+import io.acko.domain.status.Milestones;
 import java.util.Collection;
 import java.util.List;
 
@@ -59,7 +60,7 @@ final class AcceptedSpecTracker {
     // The last condition prevents a return to the applied spec if that would truncate or drop data
     // files that now hold records.
     return (isRejected || isUnwritten(accepted, applied) || failsOnPod(accepted, applied))
-        && RevertedStorage.find(applied, RecordHolders.mayHoldOnlyCopy(input.safety()))
+        && RevertedStorage.find(applied, DepartingPods.mayHoldOnlyCopy(input.safety()))
             .findAny()
             .isEmpty();
   }

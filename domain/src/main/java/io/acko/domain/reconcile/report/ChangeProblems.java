@@ -7,8 +7,8 @@ import io.acko.domain.disruption.checks.EvictionChecks;
 import io.acko.domain.disruption.checks.FailedSafetyCheck;
 import io.acko.domain.disruption.checks.LostPodChecks;
 import io.acko.domain.disruption.checks.SafetyResult;
+import io.acko.domain.disruption.facts.DepartingPods;
 import io.acko.domain.disruption.facts.LostPods;
-import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Advice;
@@ -86,7 +86,7 @@ final class ChangeProblems {
         String pod = outage.pod().name();
         Problem node =
             outage.problem(
-                input.observed(), RecordHolders.haveCopiesElsewhere(context, List.of(pod)));
+                input.observed(), DepartingPods.haveCopiesElsewhere(context, List.of(pod)));
         Obstacle obstacle = blockers.getFirst().obstacle();
         String message =
             "Replacement of %s is waiting: %s. %s"
@@ -158,7 +158,7 @@ final class ChangeProblems {
         .map(applied -> input.observed().withResource(resource.withSpec(applied)))
         .flatMap(
             reverted ->
-                RevertedStorage.find(reverted, RecordHolders.mayHoldOnlyCopy(input.safety())))
+                RevertedStorage.find(reverted, DepartingPods.mayHoldOnlyCopy(input.safety())))
         .findAny()
         .isPresent();
   }

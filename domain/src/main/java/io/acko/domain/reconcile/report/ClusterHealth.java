@@ -1,7 +1,7 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.disruption.facts.RecordHolders;
+import io.acko.domain.disruption.facts.DepartingPods;
 import io.acko.domain.disruption.facts.RevertedSetting;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
@@ -102,7 +102,7 @@ record ClusterHealth(
             .problems(
                 now,
                 pod ->
-                    RecordHolders.haveCopiesElsewhere(
+                    DepartingPods.haveCopiesElsewhere(
                         SafetyContext.of(observed, observed.storedState(), now), List.of(pod))),
         revisions.outdated().keySet().stream().filter(pod -> !dynamic.contains(pod)).toList(),
         dynamic,

@@ -1,7 +1,5 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.disruption.facts.RecordHolders;
-import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -74,7 +72,7 @@ final class CopyCounter {
       return all;
     }
     CopyCounter counter = new CopyCounter(input, applied.map(ClusterSpec::read));
-    Set<String> namespaces = new TreeSet<>(stable.get().storage().replicas().keySet());
+    Set<String> namespaces = new TreeSet<>(stable.get().replicas().keySet());
     counter
         .servers
         .values()
@@ -210,9 +208,7 @@ final class CopyCounter {
       return Optional.of("a full replica may lack writes");
     }
     List<String> lost = List.copyOf(state.lostNodes().keySet());
-    if (!lost.isEmpty()
-        && RecordHolders.couldHoldAllCopies(
-            SafetyContext.of(observed, input.operatorState(), input.now()), lost, namespace)) {
+    if (!lost.isEmpty() && input.safety().records().couldHoldAllCopies(lost, namespace)) {
       return Optional.of("all replicas of some records may have left");
     }
     boolean migrating =
@@ -241,7 +237,7 @@ final class CopyCounter {
    */
   private static boolean isSameRun(ObservedPod pod, StableClusterSnapshot stable) {
     Optional<String> run = pod.containers().containerRunId();
-    return run.isPresent() && run.get().equals(stable.storage().containers().get(pod.name()));
+    return run.isPresent() && run.get().equals(stable.containers().get(pod.name()));
   }
 
   /** Returns the pods that report no map, but may have accepted writes in a separate cluster. */

@@ -2,9 +2,9 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
-import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RestartDowntime;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.records.NamespaceRecords;
 import io.acko.domain.disruption.tracking.DataLossDetector;
 import io.acko.domain.failure.Advice;
 import io.acko.domain.observation.AerospikeEndpoint;
@@ -165,9 +165,9 @@ final class DataProblems {
         lost.stream().filter(pod -> !hasReturned(input, podProblems, pod)).toList();
     SafetyContext context = SafetyContext.of(input.inEffect(), input.operatorState(), input.now());
     List<String> withoutReplica =
-        state.lastStable().stream()
-            .flatMap(stable -> stable.storage().replicas().keySet().stream())
-            .filter(namespace -> RecordHolders.couldHoldAllCopies(context, absent, namespace))
+        context.records().all().stream()
+            .filter(records -> records.couldHoldAllCopies(absent))
+            .map(NamespaceRecords::name)
             .toList();
     if (withoutReplica.isEmpty() && planned.isOnTrack()) {
       return Optional.empty();

@@ -1,7 +1,7 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.disruption.facts.RecordHolders;
+import io.acko.domain.disruption.facts.DepartingPods;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.LastResort;
@@ -41,7 +41,7 @@ final class DeletedPvcProblems {
     }
     SafetyContext context = SafetyContext.of(observed, input.operatorState(), input.now());
     boolean coversAllCopies =
-        !RecordHolders.haveCopiesElsewhere(
+        !DepartingPods.haveCopiesElsewhere(
             context, deleted.stream().map(Pvc::pod).distinct().toList());
     return deleted.stream()
         .map(
@@ -61,7 +61,7 @@ final class DeletedPvcProblems {
   /** Returns whether the pod of this PVC alone could hold all copies of a record. */
   private static boolean holdsAllCopies(SafetyContext context, Pvc pvc) {
     return ServerConfig.namespaceNames(context.spec()).stream()
-        .anyMatch(name -> RecordHolders.couldHoldAllCopies(context, List.of(pvc.pod()), name));
+        .anyMatch(name -> context.records().couldHoldAllCopies(List.of(pvc.pod()), name));
   }
 
   /**

@@ -21,7 +21,7 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.state.topology.HibernationProgress;
-import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.state.topology.RemovedMembers;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
@@ -294,8 +294,9 @@ public final class EventFactory {
 
   /** Explains a change of the replica count that undoes a scale-down from outside. */
   private static String restoration(ObjectRef set, ObservedCluster observed) {
-    return RackTopology.of(observed).scaledDownManually().stream()
-            .anyMatch(one -> one.name().equals(set.name()))
+    return RemovedMembers.of(observed).stream()
+            .filter(one -> observed.names().statefulSet(one.rack()).equals(set))
+            .anyMatch(one -> !one.scaledDownFromOutside(observed).isEmpty())
         ? "; something other than the operator had scaled it down"
         : "";
   }

@@ -1,9 +1,9 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.disruption.facts.AbsentMembers;
+import io.acko.domain.disruption.facts.DepartingPods;
 import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
-import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.LastResort;
@@ -142,7 +142,7 @@ final class HoldProblem {
     }
     Advice advice = Advice.of(String.join("; or ", ways));
     if (ClusterPvcs.of(observed).all().stream().anyMatch(pvc -> absent.contains(pvc.pod()))
-        && RecordHolders.haveCopiesElsewhere(input.safety(), absent)) {
+        && DepartingPods.haveCopiesElsewhere(input.safety(), absent)) {
       return advice.or(
           new LastResort(
               "if the volume of " + pods + " is permanently lost, delete its PVCs and the pod",

@@ -2,7 +2,6 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.MinClusterSize;
-import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RequiredMembers;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Advice;
@@ -139,7 +138,7 @@ record IncompleteClusterProblem(Problem problem, List<String> awaited) {
     if (minimum.required().isEmpty()) {
       return "the spec sets min-cluster-size to " + minimum.size();
     }
-    return RecordHolders.latest(context).isPresent()
+    return context.operatorState().disruption().hasHistory()
         ? "some stored records have no current copy on a running server"
         : "some records may be stored only on the PVCs of pods that are not running";
   }
@@ -149,7 +148,11 @@ record IncompleteClusterProblem(Problem problem, List<String> awaited) {
     List<String> absent = new ArrayList<>(required.absent(observed));
     int needed = required.count() - (required.pods().size() - absent.size());
     // The user cannot bring back a pod that a scale-down has removed.
-    RecordHolders.latest(context).ifPresent(holders -> absent.removeIf(holders::wasRemoved));
+    context
+        .operatorState()
+        .journal()
+        .scaleDown()
+        .ifPresent(removal -> absent.removeAll(removal.pods().keySet()));
     List<String> heldBack = heldBack(observed, required);
     return "The cluster refuses clients, because %s. It waits for %s%s%s"
         .formatted(

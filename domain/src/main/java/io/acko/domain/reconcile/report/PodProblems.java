@@ -132,9 +132,10 @@ final class PodProblems {
     }
     List<Problem> all = new ArrayList<>();
     for (RemovedMembers removed : RemovedMembers.of(observed)) {
-      if (!removed.deleted()) {
+      List<String> stopped = removed.scaledDownFromOutside(observed);
+      if (!stopped.isEmpty()) {
         String set = observed.names().statefulSet(removed.rack()).name();
-        String pods = String.join(", ", removed.pods());
+        String pods = String.join(", ", stopped);
         all.add(
             new Problem(
                 Reason.STATEFUL_SET_SCALED_DOWN,

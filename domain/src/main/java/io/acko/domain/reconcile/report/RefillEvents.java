@@ -1,7 +1,7 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.records.RecordLocations;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedRefill;
@@ -140,8 +140,7 @@ public final class RefillEvents {
 
   /** A pod that has lost its storage needs no refill, whatever the reason of its restart was. */
   private static boolean startsEmpty(PodRestart restart, ObservedCluster observed) {
-    SafetyContext context = SafetyContext.of(observed, observed.storedState(), restart.at());
-    return RecordHolders.startsEmpty(context, restart.pod());
+    return RecordLocations.of(observed, observed.storedState()).startsEmpty(restart.pod());
   }
 
   private static ClusterEvent kept(String pod, Uid uid, String why) {

@@ -102,7 +102,7 @@ public final class ScaleUpCalculator {
   private static int lastKnownReplicas(ObservedCluster observed, int rack) {
     String set = observed.names().statefulSet(rack).name();
     DisruptionState history = observed.storedState().disruption();
-    return history.lastStable().or(history::holders).isPresent()
+    return history.hasHistory()
         ? history.replicasOf(set)
         : InheritedPvcs.of(observed).replicas(rack);
   }

@@ -1,11 +1,14 @@
 package io.acko.domain.state.storage;
 
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -30,6 +33,41 @@ public final class NonPersistentNamespaces {
   /** Returns the namespaces that lose their records when all pods stop, each with the cause. */
   public static SortedMap<String, String> causes(ClusterSpec spec, ObjectNames names) {
     return compare(spec, spec, names, (_, same) -> same.lossOnRestart());
+  }
+
+  /** Returns whether the spec has the namespace, and a new pod finds its records. */
+  public static boolean survivesRestart(ClusterSpec spec, ObjectNames names, String namespace) {
+    return ServerConfig.namespaceNames(spec).contains(namespace)
+        && !causes(spec, names).containsKey(namespace);
+  }
+
+  /**
+   * Returns why a planned restart from one spec to another loses a pod's records of a namespace;
+   * empty if it does not.
+   */
+  public static Optional<String> lossBySpec(
+      ClusterSpec before, ClusterSpec after, ObjectNames names, String namespace) {
+    return Optional.ofNullable(causes(before, names).get(namespace))
+        .or(() -> Optional.ofNullable(onPlannedRestart(before, after, names).get(namespace)));
+  }
+
+  /** Like {@link #lossBySpec}, from the applied spec of a cluster to its desired spec. */
+  public static Optional<String> lossInRollout(ClusterResource resource, String namespace) {
+    return lossBySpec(
+        resource.appliedSpec().orElse(resource.spec()),
+        resource.spec(),
+        resource.names(),
+        namespace);
+  }
+
+  /**
+   * Returns the namespaces in which a pod loses its records in a planned restart to the desired
+   * spec, even if no refill empties its storage.
+   */
+  public static Set<String> lostInPlannedRestart(ClusterResource resource) {
+    return onPlannedRestart(
+            resource.appliedSpec().orElse(resource.spec()), resource.spec(), resource.names())
+        .keySet();
   }
 
   /** Returns the namespaces whose records a pod does not find because the spec has changed. */

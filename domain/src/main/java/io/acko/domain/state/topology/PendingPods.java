@@ -213,7 +213,7 @@ public final class PendingPods {
         .storedState()
         .disruption()
         .lastStable()
-        .map(stable -> stable.storage().containers().get(pod.name()))
+        .map(stable -> stable.containers().get(pod.name()))
         .filter(run -> pod.containers().containerRunId().equals(Optional.of(run)))
         .isPresent();
   }

@@ -79,8 +79,11 @@ public record RackTopology(List<RackStatefulSet> statefulSets) {
     return named(name).filter(set -> set.retainedReplicas() >= replicas).isEmpty();
   }
 
-  /** Returns the StatefulSets from which someone other than the operator has removed members. */
-  public List<RackStatefulSet> scaledDownManually() {
+  /**
+   * Returns the StatefulSets that lack members which the operator must restore. Someone else has
+   * removed them, or the operator has abandoned its own scale-down.
+   */
+  public List<RackStatefulSet> lackingMembers() {
     return statefulSets.stream().filter(set -> set.replicas() < set.stableReplicas()).toList();
   }
 

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The members of one rack that a user or another controller has removed, by deleting the rack's
- * StatefulSet or by scaling it down. No check has shown that the other Aerospike nodes have their
- * records, so the operator restores the removed pods.
+ * The members of one rack that are missing, because the rack's StatefulSet was deleted or scaled
+ * down. A user or another controller has done that, or the operator has abandoned its own
+ * scale-down. No check has shown that the other Aerospike nodes have their records, so the operator
+ * restores the removed pods.
  *
  * @param rack the rack ID
  * @param pods the names of the removed pods
@@ -28,7 +29,7 @@ public record RemovedMembers(int rack, List<String> pods, boolean deleted) {
   public static List<RemovedMembers> of(ObservedCluster observed) {
     RackTopology topology = RackTopology.of(observed);
     List<RemovedMembers> all = new ArrayList<>();
-    for (RackStatefulSet set : topology.scaledDownManually()) {
+    for (RackStatefulSet set : topology.lackingMembers()) {
       if (!set.object().terminating()) {
         List<String> pods = set.retainedPods().subList(set.replicas(), set.retainedReplicas());
         all.add(new RemovedMembers(set.id(), pods, /* deleted= */ false));
@@ -47,6 +48,12 @@ public record RemovedMembers(int rack, List<String> pods, boolean deleted) {
       }
     }
     return all;
+  }
+
+  /** Returns the pods that something other than the operator has stopped by a scale-down. */
+  public List<String> scaledDownFromOutside(ObservedCluster observed) {
+    List<String> own = observed.storedState().disruption().podsToRestore();
+    return pods.stream().filter(pod -> !deleted && !own.contains(pod)).toList();
   }
 
   private static List<Integer> knownRacks(ObservedCluster observed) {

@@ -23,6 +23,7 @@ class PlannedChangeTest {
 
     assertThat(
             DisruptionStateTracker.update(observed, cluster.now())
+                .operatorState()
                 .disruption()
                 .hasLeftAsPlanned(POD))
         .isEqualTo(evicted);

@@ -15,6 +15,7 @@ import io.acko.domain.json.JsonNull;
 import io.acko.domain.json.JsonNumber;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.placement.Placements;
 import io.acko.domain.spec.OperationKind;
 import io.acko.domain.spec.TemplateSnapshot;
 import io.acko.domain.spec.Uid;
@@ -39,6 +40,7 @@ import io.acko.domain.status.LostNode;
 import io.acko.domain.status.Member;
 import io.acko.domain.status.MigrationStatus;
 import io.acko.domain.status.Milestones;
+import io.acko.domain.status.NamespaceHistory;
 import io.acko.domain.status.NamespaceStatus;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PersistedOperatorState;
@@ -47,13 +49,13 @@ import io.acko.domain.status.PodStatus;
 import io.acko.domain.status.PossibleDataLoss;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
+import io.acko.domain.status.RecordedServer;
 import io.acko.domain.status.Refill;
 import io.acko.domain.status.RefillPlan;
 import io.acko.domain.status.RestartReason;
 import io.acko.domain.status.ScaleDownRollback;
 import io.acko.domain.status.StableClusterSnapshot;
-import io.acko.domain.status.StopEvidence;
-import io.acko.domain.status.StorageSnapshot;
+import io.acko.domain.status.Store;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -184,13 +186,14 @@ final class RandomStatusGenerator {
     return new PersistedOperatorState(
         new DisruptionState(
             maybe(this::snapshot),
-            maybe(this::snapshot),
+            new TreeMap<>(Map.of(text(), namespaceHistory())),
             lost,
             new Journal(some(this::pendingDisruption).toList()),
             maybe(
                 () ->
                     new ScaleDownRollback(
                         text(), count(), text(), random.nextLong(1_000_000_000_000L))),
+            some(this::text).toList(),
             new TreeMap<>(Map.of(text(), text())),
             maybe(
                 () ->
@@ -226,18 +229,23 @@ final class RandomStatusGenerator {
         text(),
         uids(),
         time(),
-        storage(),
-        some(this::text).toList(),
-        new StopEvidence(some(this::text).toList(), new TreeMap<>(Map.of(text(), text()))));
+        new TreeMap<>(Map.of(text(), count())),
+        new TreeMap<>(Map.of(text(), text())));
   }
 
-  private StorageSnapshot storage() {
-    return new StorageSnapshot(
-        new TreeMap<>(Map.of(text(), count())),
-        new TreeMap<>(Map.of(text(), text())),
-        new TreeMap<>(Map.of(text(), text())),
-        new TreeMap<>(Map.of(text(), text())),
-        new TreeMap<>(Map.of(text(), List.of(text()))));
+  private NamespaceHistory namespaceHistory() {
+    Placements placements =
+        Placements.of(List.of(text()), 1).remember(some(this::text).toList(), count());
+    return new NamespaceHistory(text(), time(), placements, new TreeMap<>(Map.of(text(), store())));
+  }
+
+  private Store store() {
+    return new Store(
+        new RecordedServer(
+            new Uid(text()), maybe(this::text), random.nextBoolean(), maybe(this::text)),
+        uids(),
+        maybe(() -> random.nextBoolean() ? "" : text()),
+        random.nextBoolean());
   }
 
   private Disruption pendingDisruption() {

@@ -54,6 +54,14 @@ class StatusUpgradeTest {
   private static final Pattern NOT_GENERATED =
       Pattern.compile("templateSnapshot.spec|initializedVolumes|dirtyVolumes|status.endpoints");
 
+  /**
+   * The history of version 0.1.0, which gets another form when it is read. {@link
+   * FirstFormatHistoryTest} checks that conversion.
+   */
+  private static final Pattern CONVERTED =
+      Pattern.compile(
+          "disruption\\.(holders|lastStable\\.(pvcs|dataFiles|sources|namespaceSources|failed|nodes))");
+
   /** Writes random statuses that together contain every field and every constant. */
   @BeforeAll
   static void freeze() throws IOException {
@@ -86,7 +94,7 @@ class StatusUpgradeTest {
       }
       assertThat(missing)
           .as("fields of %s that no generated status has", crd)
-          .allMatch(NOT_GENERATED.asPredicate());
+          .allMatch(NOT_GENERATED.asPredicate().or(CONVERTED.asPredicate()));
     }
     FrozenRelease.toFreeze().get().write("statuses", kept);
   }
@@ -129,10 +137,12 @@ class StatusUpgradeTest {
     assertThat(lostValues(CustomResourceDefinitions.CLUSTERS.definitionName(), stored)).isEmpty();
   }
 
-  /** Returns the values of a status that are missing after it has been read and written back. */
+  /** Returns the values that are missing, and not converted, after a status was written back. */
   private static List<String> lostValues(String crd, JsonObject stored) {
     List<String> read = values("status", rewritten(crd, stored)).toList();
-    return values("status", stored).filter(value -> !read.contains(value)).toList();
+    return values("status", stored)
+        .filter(value -> !read.contains(value) && !CONVERTED.matcher(value).find())
+        .toList();
   }
 
   private static JsonObject rewritten(String crd, JsonObject status) {

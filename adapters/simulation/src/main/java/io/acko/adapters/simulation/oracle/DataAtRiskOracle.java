@@ -273,7 +273,7 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
    */
   private boolean wasReplicated(Member member, StableClusterSnapshot stable) {
     String namespace = client.namespace();
-    return stable.storage().replicas().getOrDefault(namespace, Integer.MAX_VALUE) > 1
+    return stable.replicas().getOrDefault(namespace, Integer.MAX_VALUE) > 1
         && !aloneWithNamespace.contains(member.pod().key().name())
         && member.server().stream()
             .filter(this::hasNamespace)

@@ -519,6 +519,6 @@ public final class HolderTracker implements Oracle, MeshListener {
 
   private static boolean hasHistory(StoredObject cluster) {
     DisruptionState state = cluster.clusterStatus().operatorState().disruption();
-    return state.lastStable().isPresent() || state.holders().isPresent();
+    return state.hasHistory();
   }
 }

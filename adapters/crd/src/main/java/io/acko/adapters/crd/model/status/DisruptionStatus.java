@@ -7,6 +7,7 @@ import io.acko.domain.spec.Uid;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.Journal;
 import io.acko.domain.status.PersistedOperatorState;
+import io.acko.domain.status.Refill;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +26,9 @@ record DisruptionStatus(
             "The last observation in which all Aerospike nodes formed one cluster without"
                 + " migrations.")
         Optional<StableSnapshotStatus> lastStable,
-    @JsonPropertyDescription(
-            "The pods that hold the records, if the cluster has recovered without a pod or another pod has joined since lastStable.")
-        Optional<StableSnapshotStatus> holders,
+    @JsonPropertyDescription("Where the records of each Aerospike namespace are, by its name.")
+        Map<String, NamespaceHistoryStatus> namespaces,
+    @JsonPropertyDescription(FirstFormatHistory.DESCRIPTION) Optional<StableSnapshotStatus> holders,
     @JsonPropertyDescription(
             "Aerospike nodes that have left the cluster since lastStable, by pod name.")
         Map<String, LostNodeStatus> lostNodes,
@@ -38,6 +39,9 @@ record DisruptionStatus(
         List<JournalEntryStatus> journal,
     @JsonPropertyDescription("A scale-down that was rolled back because records were missing.")
         Optional<ScaleDownRollbackStatus> scaleDownRollback,
+    @JsonPropertyDescription(
+            "Pods that a scale-down has removed, and that the operator is bringing back.")
+        List<String> podsToRestore,
     @JsonPropertyDescription(
             "The dynamic configuration change that is in progress or was rolled back.")
         Optional<DynamicConfigRolloutStatus> dynamicConfig,
@@ -66,10 +70,12 @@ record DisruptionStatus(
     return Optional.of(
         new DisruptionStatus(
             state.lastStable().map(StableSnapshotStatus::of),
-            state.holders().map(StableSnapshotStatus::of),
+            mapValues(state.namespaces(), NamespaceHistoryStatus::of),
+            /* holders= */ Optional.empty(),
             mapValues(state.lostNodes(), LostNodeStatus::of),
             state.journal().entries().stream().map(JournalEntryStatus::of).toList(),
             state.scaleDownRollback().map(ScaleDownRollbackStatus::of),
+            state.podsToRestore(),
             stored.dynamicConfig().map(DynamicConfigRolloutStatus::of),
             stored.hibernation().map(HibernationStatus::of),
             state.ineffectiveRestarts(),
@@ -80,15 +86,19 @@ record DisruptionStatus(
   }
 
   PersistedOperatorState toDomain() {
+    Optional<Refill> lastRefill = refill.flatMap(RefillStatus::toDomain);
     DisruptionState state =
         new DisruptionState(
             lastStable.map(StableSnapshotStatus::toDomain),
-            holders.map(StableSnapshotStatus::toDomain),
+            namespaces.isEmpty()
+                ? new FirstFormatHistory(lastStable, holders, lastRefill).convert()
+                : mapValues(namespaces, NamespaceHistoryStatus::toDomain),
             mapValues(lostNodes, LostNodeStatus::toDomain),
             new Journal(journal.stream().flatMap(entry -> entry.toDomain().stream()).toList()),
             scaleDownRollback.map(ScaleDownRollbackStatus::toDomain),
+            podsToRestore,
             new TreeMap<>(ineffectiveRestarts),
-            refill.flatMap(RefillStatus::toDomain),
+            lastRefill,
             mapValues(outOfBlocks, pods -> pods.stream().map(Uid::new).toList()));
     return PersistedOperatorState.EMPTY
         .withDisruption(_ -> state)

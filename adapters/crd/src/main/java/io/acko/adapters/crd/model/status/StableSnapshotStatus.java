@@ -5,14 +5,15 @@ import static io.acko.domain.json.ImmutableSortedMap.mapValues;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.StableClusterSnapshot;
-import io.acko.domain.status.StopEvidence;
-import io.acko.domain.status.StorageSnapshot;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The last observation of a stable cluster. */
+/**
+ * The last observation of a stable cluster. The fields after {@code containers} are never written.
+ * Version 0.1.0 has stored them, and {@link FirstFormatHistory} converts them.
+ */
 record StableSnapshotStatus(
     @JsonPropertyDescription(
             "Cluster key that all Aerospike nodes reported. It changes whenever the "
@@ -25,32 +26,27 @@ record StableSnapshotStatus(
         Map<String, Integer> replicas,
     @JsonPropertyDescription("IDs of the server containers, by pod name.")
         Map<String, String> containers,
-    @JsonPropertyDescription("UIDs of the PVCs, by PVC name.") Map<String, String> pvcs,
-    @JsonPropertyDescription("First data files, by pod name and Aerospike namespace.")
-        Map<String, String> dataFiles,
-    @JsonPropertyDescription(
-            "Pods that each have the only copy of some records, until the other pods have "
-                + "received them.")
-        List<String> sources,
-    @JsonPropertyDescription("Pods that are sources for only one Aerospike namespace, by its name.")
+    @JsonPropertyDescription(FirstFormatHistory.DESCRIPTION) Map<String, String> pvcs,
+    @JsonPropertyDescription(FirstFormatHistory.DESCRIPTION) Map<String, String> dataFiles,
+    @JsonPropertyDescription(FirstFormatHistory.DESCRIPTION) List<String> sources,
+    @JsonPropertyDescription(FirstFormatHistory.DESCRIPTION)
         Map<String, List<String>> namespaceSources,
-    @JsonPropertyDescription("Pods with a crashed server or a lost Kubernetes node.")
-        List<String> failed,
-    @JsonPropertyDescription("Kubernetes nodes, by pod name.") Map<String, String> nodes) {
+    @JsonPropertyDescription(FirstFormatHistory.DESCRIPTION) List<String> failed,
+    @JsonPropertyDescription(FirstFormatHistory.DESCRIPTION) Map<String, String> nodes) {
 
   static StableSnapshotStatus of(StableClusterSnapshot stable) {
     return new StableSnapshotStatus(
         stable.clusterKey(),
         stable.since(),
         mapValues(stable.pods(), Uid::text),
-        stable.storage().replicas(),
-        stable.storage().containers(),
-        stable.storage().pvcs(),
-        stable.storage().dataFiles(),
-        stable.sources(),
-        stable.storage().namespaceSources(),
-        stable.stops().failed(),
-        stable.stops().nodes());
+        stable.replicas(),
+        stable.containers(),
+        /* pvcs= */ Map.of(),
+        /* dataFiles= */ Map.of(),
+        /* sources= */ List.of(),
+        /* namespaceSources= */ Map.of(),
+        /* failed= */ List.of(),
+        /* nodes= */ Map.of());
   }
 
   StableClusterSnapshot toDomain() {
@@ -58,13 +54,7 @@ record StableSnapshotStatus(
         clusterKey,
         mapValues(pods, Uid::new),
         startTime,
-        new StorageSnapshot(
-            new TreeMap<>(replicas),
-            new TreeMap<>(containers),
-            new TreeMap<>(pvcs),
-            new TreeMap<>(dataFiles),
-            new TreeMap<>(namespaceSources)),
-        sources,
-        new StopEvidence(failed, new TreeMap<>(nodes)));
+        new TreeMap<>(replicas),
+        new TreeMap<>(containers));
   }
 }

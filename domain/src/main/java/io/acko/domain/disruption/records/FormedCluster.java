@@ -1,4 +1,4 @@
-package io.acko.domain.disruption.facts;
+package io.acko.domain.disruption.records;
 
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ImmutableSortedMap;
@@ -6,6 +6,7 @@ import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -35,6 +36,12 @@ public record FormedCluster(String key, SortedMap<String, AerospikeNodeInfo> nod
     return byKey.entrySet().stream()
         .map(cluster -> new FormedCluster(cluster.getKey(), cluster.getValue()))
         .toList();
+  }
+
+  /** Returns the cluster if it is the only one, and has finished its migrations. */
+  public static Optional<FormedCluster> settled(ObservedCluster observed) {
+    List<FormedCluster> all = allOf(observed);
+    return all.stream().filter(one -> all.size() == 1 && one.hasFinishedMigrations()).findFirst();
   }
 
   public List<String> pods() {

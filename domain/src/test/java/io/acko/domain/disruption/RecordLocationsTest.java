@@ -1,13 +1,13 @@
 package io.acko.domain.disruption;
 
 import static io.acko.domain.disruption.PersistentClusters.MIGRATIONS;
-import static io.acko.domain.disruption.PersistentClusters.holders;
 import static io.acko.domain.disruption.PersistentClusters.join;
 import static io.acko.domain.disruption.PersistentClusters.loseVolume;
 import static io.acko.domain.disruption.PersistentClusters.lossOnStop;
 import static io.acko.domain.disruption.PersistentClusters.migrating;
 import static io.acko.domain.disruption.PersistentClusters.pods;
 import static io.acko.domain.disruption.PersistentClusters.pvc;
+import static io.acko.domain.disruption.PersistentClusters.records;
 import static io.acko.domain.disruption.PersistentClusters.recovered;
 import static io.acko.domain.disruption.PersistentClusters.replaceWithEmptyPod;
 import static io.acko.domain.disruption.PersistentClusters.scalingDown;
@@ -23,21 +23,25 @@ import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.DeferredFactors;
+import io.acko.domain.disruption.facts.DepartingPods;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.MinClusterSize;
-import io.acko.domain.disruption.facts.RecordHolders;
 import io.acko.domain.disruption.facts.RequiredMembers;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
+import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Disruption;
@@ -58,9 +62,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests where the operator believes the records are, and what follows from that belief. */
-class RecordHoldersTest {
+class RecordLocationsTest {
 
   @ParameterizedTest
   @CsvSource({"2,0,false", "2,0 3,true", "3,0 3,false", "3,0 1 3,true", "1,2,true"})
@@ -72,13 +77,13 @@ class RecordHoldersTest {
   void loweredFactorCountsAtOnce() {
     TestCluster cluster = stable(4, 2).reporting("namespace/test/replication-factor", "1");
 
-    assertThat(couldHoldAllCopies(cluster, "0")).isTrue();
+    assertThat(couldHoldAllCopies(cluster.withHistoryUpdated(), "0")).isTrue();
   }
 
   @Test
   void withoutAHistoryAnyPodCouldHoldAllCopies() {
     assertThat(couldHoldAllCopies(stable(4, 2).status(ClusterStatus.NONE), "0")).isTrue();
-    assertThat(RecordHolders.replicas(stable(4, 2).safety(), "other")).isEmpty();
+    assertThat(stable(4, 2).safety().records().couldHoldAllCopies(pods("0"), "other")).isTrue();
   }
 
   @Test
@@ -102,7 +107,7 @@ class RecordHoldersTest {
     loseNodeOf(cluster, "demo-0-3").reconcile();
 
     assertThat(minimum(cluster)).isEqualTo(2);
-    assertThat(holders(cluster).pods()).isEqualTo(pods("0 1 2"));
+    assertThat(records(cluster).holders()).isEqualTo(pods("0 1 2"));
   }
 
   @Test
@@ -112,11 +117,11 @@ class RecordHoldersTest {
     cluster.later(Duration.ofMinutes(1));
 
     loseNodeOf(cluster, "demo-0-3").reporting(MIGRATIONS, "7").withPvcs().reconcile();
-    assertThat(holders(cluster).pods()).isEqualTo(pods("0 1 2 3"));
+    assertThat(records(cluster).holders()).isEqualTo(pods("0 1 2 3"));
 
     cluster.reporting(MIGRATIONS, "0").reconcile();
     assertThat(minimum(cluster)).isEqualTo(2);
-    assertThat(holders(cluster).pods()).isEqualTo(pods("0 1 2"));
+    assertThat(records(cluster).holders()).isEqualTo(pods("0 1 2"));
   }
 
   @Test
@@ -128,7 +133,7 @@ class RecordHoldersTest {
     pods("0 1 2").forEach(cluster::without);
 
     assertThat(minimum(cluster)).isEqualTo(2);
-    assertThat(holders(cluster).pods()).isEqualTo(pods("0 1 2"));
+    assertThat(records(cluster).holders()).isEqualTo(pods("0 1 2"));
   }
 
   @Test
@@ -140,7 +145,7 @@ class RecordHoldersTest {
 
     loseNodeOf(cluster, "demo-0-4").reporting(MIGRATIONS, "7").withPvcs().reconcile();
 
-    assertThat(holders(cluster).pods()).isEqualTo(pods("0 1 2 4"));
+    assertThat(records(cluster).holders()).isEqualTo(pods("0 1 2 4"));
   }
 
   @ParameterizedTest
@@ -205,7 +210,8 @@ class RecordHoldersTest {
 
     recovered(cluster, "A1");
 
-    assertThat(couldHoldAllCopies(cluster, "2")).isTrue();
+    assertThat(DepartingPods.haveCopiesElsewhere(cluster.safety(), pods("2"))).isFalse();
+    assertThat(loss(cluster)).contains(PossibleDataLoss.Kind.STORAGE_LOST);
   }
 
   @Test
@@ -216,7 +222,7 @@ class RecordHoldersTest {
 
     migrating(cluster.withSpec(spec(3, 2)).withCopies(2), "A2");
 
-    assertThat(couldHoldAllCopies(cluster, "2")).isTrue();
+    assertThat(DepartingPods.haveCopiesElsewhere(cluster.safety(), pods("2"))).isFalse();
   }
 
   @ParameterizedTest
@@ -300,8 +306,7 @@ class RecordHoldersTest {
     cluster.replicas("demo-0", 3);
 
     assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(current ? 4 : 3);
-    assertThat(
-            RecordHolders.mayBeCurrent(cluster.safety(), cluster.context().pvcs().all().getLast()))
+    assertThat(cluster.safety().mayBeCurrent(cluster.context().pvcs().all().getLast()))
         .isEqualTo(current);
   }
 
@@ -375,7 +380,8 @@ class RecordHoldersTest {
     TestCluster cluster = stable(3, 2).withSpec(TestCluster.changed(spec(3, 2)));
     cluster.accept(accepted, "test").without("demo-0-0").without("demo-0-1").joined("A1");
 
-    assertThat(minimum(cluster)).isEqualTo(2);
+    // The pod that has served alone is needed too, because only it has the writes of that time.
+    assertThat(required(cluster)).isEqualTo(new RequiredMembers(pods("0 1 2"), 3));
     assertThat(loss(cluster)).contains(PossibleDataLoss.Kind.OVERWRITTEN);
   }
 
@@ -429,8 +435,9 @@ class RecordHoldersTest {
     TestCluster cluster = TestCluster.stable(3);
 
     assertThat(lossOnStop(cluster).orElseThrow()).startsWith("the namespace ");
-    assertThat(RecordHolders.lostInPlannedRestart(cluster.safety())).containsExactly("test");
-    assertThat(holders(cluster).protectedReplicas()).isEmpty();
+    assertThat(NonPersistentNamespaces.lostInPlannedRestart(cluster.safety().observed().resource()))
+        .containsExactly("test");
+    assertThat(records(cluster).isProtected()).isFalse();
     assertThat(emptied(cluster.without("demo-0-0"), "test")).isEqualTo(pods("0"));
   }
 
@@ -446,21 +453,21 @@ class RecordHoldersTest {
 
     cluster.without("demo-0-0");
     assertThat(emptied(cluster, "test")).isEqualTo(pods("0"));
-    assertThat(holders(cluster).intact()).isEqualTo(pods("0 1 2"));
+    assertThat(records(cluster).intact()).isEqualTo(pods("0 1 2"));
 
     cluster.addPod("demo-0-0", 0, "A1");
-    assertThat(holders(cluster).intact()).isEqualTo(pods("1 2"));
+    assertThat(records(cluster).intact()).isEqualTo(pods("1 2"));
   }
 
   @Test
   void podWhosePvcIsBeingDeletedKeepsItsRecordsUntilItStops() {
     TestCluster cluster = stable(3, 2);
     cluster.withObject(PvcFixtures.terminating(pvc(cluster, "demo-0-0")));
-    assertThat(holders(cluster).intact()).isEqualTo(pods("0 1 2"));
+    assertThat(records(cluster).intact()).isEqualTo(pods("0 1 2"));
 
     cluster.without("demo-0-0");
 
-    assertThat(holders(cluster).intact()).isEqualTo(pods("1 2"));
+    assertThat(records(cluster).intact()).isEqualTo(pods("1 2"));
   }
 
   @ParameterizedTest
@@ -468,7 +475,7 @@ class RecordHoldersTest {
   void removedPodKeepsItsRecordsIfItWasAMember(boolean wasReady, String intact) {
     TestCluster cluster = scalingDown(wasReady);
 
-    assertThat(holders(cluster).intact()).isEqualTo(pods(intact));
+    assertThat(records(cluster).intact()).isEqualTo(pods(intact));
     assertThat(emptied(cluster, "test")).isEqualTo(pods("2"));
   }
 
@@ -497,18 +504,63 @@ class RecordHoldersTest {
         .containsExactly(3);
   }
 
-  @Test
-  void removedPodStaysAwayIfAnotherPodOnlyStops() {
+  @ParameterizedTest(name = "{0} migrations are reported")
+  @ValueSource(strings = {"7", "0"})
+  void removedPodReturnsIfThatEndsAnOutageWhateverTheCountersSay(String migrations) {
     TestCluster cluster = withoutCluster(scalingDown(true).without("demo-0-1"));
+    cluster.reporting(MIGRATIONS, migrations).reporting("statistics/heartbeat_connections", "0");
+
+    assertThat(required(cluster)).isEqualTo(new RequiredMembers(pods("0 1 2"), 2));
+    assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(3);
+  }
+
+  @Test
+  void statusBlamesAnotherToolOnlyForAScaleDownThatIsNotTheOperatorsOwn() {
+    TestCluster cluster = withoutCluster(scalingDown(true).without("demo-0-1"));
+    cluster.reconcile();
+    cluster.reconcile();
+    assertThat(cluster.status().problem(Reason.STATEFUL_SET_SCALED_DOWN)).isEmpty();
+    assertThat(cluster.lastResult().events())
+        .noneMatch(event -> event.message().contains("other than"));
+
+    cluster.replicas("demo-0", 3).reconcile();
+    cluster.replicas("demo-0", 2).reconcile();
+    assertThat(cluster.status().problem(Reason.STATEFUL_SET_SCALED_DOWN)).isPresent();
+  }
+
+  @Test
+  void removedPodStaysAwayIfTheOthersWereSeenToFinishTheirMigrations() {
+    TestCluster cluster = scalingDown(true);
+    cluster.reporting(MIGRATIONS, "0").pod("demo-0-1").server(ServerContainerState.JOINING);
+    cluster.withHistoryUpdated();
+
+    withoutCluster(cluster.without("demo-0-1"));
+    assertThat(required(cluster)).isEqualTo(new RequiredMembers(pods("0 1"), 1));
+    assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(2);
+  }
+
+  @Test
+  void removedPodStaysAwayWhileItCannotEndTheOutage() {
+    TestCluster cluster = withoutCluster(scalingDown(true));
+    pods("0 1")
+        .forEach(pod -> cluster.pod(pod).responses().set("statistics/heartbeat_connections", "0"));
 
     cluster.reconcile();
-
     assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(2);
-    assertThat(cluster.status().problem(Reason.CLUSTER_INCOMPLETE).orElseThrow().message())
-        .endsWith("It waits for demo-0-1");
 
     cluster.withUnappliedSpec(spec(3, 2)).withHistoryUpdated();
     assertThat(cluster.operatorState().journal().scaleDown()).as("after a revert").isEmpty();
+  }
+
+  @Test
+  void podWithoutDataWaitsForThePodToWhichItHasGivenCopies() {
+    TestCluster cluster = stable(3, 2);
+    replaceWithEmptyPod(cluster, "demo-0-2");
+    migrating(cluster, "A1");
+
+    withoutCluster(cluster.without("demo-0-2"));
+    cluster.pod("demo-0-0").reportMissingData().server(ServerContainerState.RUNNING).unreachable();
+    assertThat(required(cluster)).isEqualTo(new RequiredMembers(pods("0 1 2"), 3));
   }
 
   @Test
@@ -593,11 +645,11 @@ class RecordHoldersTest {
   void pvcWithoutAPodIsCurrentUntilTheOtherNodesHaveItsRecords() {
     TestCluster cluster = stable(3, 2).without("demo-0-2");
     Pvc last = cluster.context().pvcs().all().getLast();
-    assertThat(RecordHolders.mayBeCurrent(cluster.safety(), last)).isTrue();
-    assertThat(RecordHolders.mayBeCurrent(scalingDown(false).safety(), last)).isTrue();
+    assertThat(cluster.safety().mayBeCurrent(last)).isTrue();
+    assertThat(scalingDown(false).safety().mayBeCurrent(last)).isTrue();
 
     recovered(cluster, "A1");
-    assertThat(RecordHolders.mayBeCurrent(cluster.safety(), last)).isFalse();
+    assertThat(cluster.safety().mayBeCurrent(last)).isFalse();
   }
 
   @Test
@@ -634,11 +686,11 @@ class RecordHoldersTest {
 
     pods(stopping).forEach(pod -> cluster.pod(pod).terminating().unreachable());
 
-    assertThat(holders(cluster.withPvcs()).pods()).isEqualTo(pods(expected));
+    assertThat(records(cluster.withPvcs()).holders()).isEqualTo(pods(expected));
   }
 
   @ParameterizedTest
-  @CsvSource({"data,0,cache test", "local,0 1 2,cache", "logs,0 1 2,''"})
+  @CsvSource({"data,0,test", "local,0 1 2,cache", "logs,0 1 2,''"})
   void onlyThePvcOfAProtectedNamespaceEndsTheWaitForAPod(
       String volume, String required, String reported) {
     String patch =
@@ -653,8 +705,13 @@ class RecordHoldersTest {
            {name: logs, source: {persistentVolume: {size: 10Gi}}, aerospike: {path: /logs}}]}}
         """;
     TestCluster cluster =
-        TestCluster.stable(ClusterSpec.read(spec(3, 2).document().overlaidBy(Doc.of(patch))))
-            .withPvcs();
+        TestCluster.stable(ClusterSpec.read(spec(3, 2).document().overlaidBy(Doc.of(patch))));
+    cluster
+        .podNames()
+        .forEach(
+            pod ->
+                cluster.pod(pod).responses().namespace("cache", 2).set("namespaces", "test;cache"));
+    cluster.withPvcs();
 
     pods("1 2").forEach(pod -> cluster.without(pod).withoutObject(ObjectNames.pvc(volume, pod)));
 
@@ -667,34 +724,34 @@ class RecordHoldersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "PENDING,false,1,true,false",
-    "ABANDONED,false,1,true,false",
-    "REFILLING,false,0 1,false,true",
-    "COMPLETED,false,0 1,false,true",
-    "REFILLING,true,0 1,false,false",
-    "REFILLING,true,1,false,true"
-  })
-  void refillTakesACopyAwayUnlessThePeersHaveRestoredIt(
-      Refill.Stage stage, boolean awaitsMigrations, String peers, boolean intact, boolean emptied) {
+  @CsvSource({"test,false", "other,true"})
+  void refillEmptiesTheStoreOfItsNamespacesOnlyOnce(String refilled, boolean intact) {
     TestCluster cluster = stable(3, 2);
+    Uid previous = cluster.observed().pod("demo-0-2").orElseThrow().uid();
+    cluster
+        .addPod("demo-0-2", 0, "A1")
+        .server(ServerContainerState.ABSENT)
+        .refill("", Optional.of(ObservedRefill.EMPTIED));
     Refill refill =
         new Refill(
             "demo-0-2",
-            cluster.observed().pod("demo-0-2").orElseThrow().uid(),
-            Optional.empty(),
-            cluster.safety().uids(pods(peers)),
-            new RefillPlan(List.of("test"), awaitsMigrations),
+            previous,
+            cluster.observed().pod("demo-0-2").map(ObservedPod::uid),
+            cluster.safety().uids(pods("0 1")),
+            new RefillPlan(List.of(refilled), false),
             cluster.now(),
-            stage,
+            Refill.Stage.AUTHORIZED,
             "");
+    cluster.operatorState(
+        cluster.operatorState().withDisruption(state -> state.withRefill(refill)));
+    cluster.joined("A1").reporting(MIGRATIONS, "7").withHistoryUpdated();
+    assertThat(records(cluster).intact().contains("demo-0-2")).isEqualTo(intact);
 
-    cluster
-        .without("demo-0-2")
-        .operatorState(cluster.operatorState().withDisruption(state -> state.withRefill(refill)));
-
-    assertThat(holders(cluster).intact().contains("demo-0-2")).isEqualTo(intact);
-    assertThat(emptied(cluster, "test").contains("demo-0-2")).isEqualTo(emptied);
+    cluster.pod("demo-0-2").server(ServerContainerState.READY);
+    migrating(cluster, "A2");
+    cluster.without("demo-0-2").withHistoryUpdated();
+    assertThat(records(cluster).intact()).as("partly filled").contains("demo-0-2");
+    assertThat(records(cluster).couldHoldAllCopies(pods("0"))).isEqualTo(!intact);
   }
 
   @Test
@@ -712,7 +769,7 @@ class RecordHoldersTest {
     Effect repair = new Effect(pods("0"), Effect.Stops.UNREADY_POD, Effect.Returns.AS_SPECIFIED);
     TestCluster cluster = TestCluster.stable(Clusters.spec(size), 1);
 
-    assertThat(RecordHolders.atRisk(cluster.safety().with(repair), "test").entries("test"))
+    assertThat(new DepartingPods(cluster.safety().with(repair), "test").atRisk().entries("test"))
         .containsExactly(entry);
   }
 
@@ -733,16 +790,16 @@ class RecordHoldersTest {
     join(cluster, "demo-0-3", "demo-0-4");
 
     cluster.without("demo-0-4");
-    assertThat(RecordHolders.haveCopiesElsewhere(cluster.safety(), pods("4"))).isTrue();
-    assertThat(RecordHolders.mayHoldOnlyCopy(cluster.safety()).test("demo-0-5", "test")).isFalse();
+    assertThat(DepartingPods.haveCopiesElsewhere(cluster.safety(), pods("4"))).isTrue();
+    assertThat(DepartingPods.mayHoldOnlyCopy(cluster.safety()).test("demo-0-5", "test")).isFalse();
 
     replaceWithEmptyPod(cluster, "demo-0-3");
-    assertThat(RecordHolders.haveCopiesElsewhere(cluster.safety(), pods("4"))).isFalse();
-    assertThat(RecordHolders.mayHoldOnlyCopy(cluster.safety()).test("demo-0-4", "test")).isTrue();
+    assertThat(DepartingPods.haveCopiesElsewhere(cluster.safety(), pods("4"))).isFalse();
+    assertThat(DepartingPods.mayHoldOnlyCopy(cluster.safety()).test("demo-0-4", "test")).isTrue();
   }
 
   private static List<String> emptied(TestCluster cluster, String namespace) {
-    return holders(cluster).emptied(namespace, cluster.operatorState().disruption().refill());
+    return records(cluster, namespace).mayBeLost();
   }
 
   private static TestCluster loseNodeOf(TestCluster cluster, String pod) {
@@ -758,15 +815,15 @@ class RecordHoldersTest {
   }
 
   private static boolean couldHoldAllCopies(TestCluster cluster, String ordinals) {
-    return RecordHolders.couldHoldAllCopies(cluster.safety(), pods(ordinals), "test");
+    return cluster.safety().records().couldHoldAllCopies(pods(ordinals), "test");
   }
 
   private static List<String> departing(TestCluster cluster, String... targets) {
-    return RecordHolders.departing(cluster.safety().evicting(List.of(targets)), "test");
+    return new DepartingPods(cluster.safety().evicting(List.of(targets)), "test").names();
   }
 
   private static Loss atRisk(TestCluster cluster) {
-    return RecordHolders.atRisk(cluster.safety().evicting(pods("0")), "test");
+    return new DepartingPods(cluster.safety().evicting(pods("0")), "test").atRisk();
   }
 
   private static RequiredMembers required(TestCluster cluster) {

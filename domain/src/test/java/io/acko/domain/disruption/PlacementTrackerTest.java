@@ -1,20 +1,22 @@
 package io.acko.domain.disruption;
 
 import static io.acko.domain.disruption.PersistentClusters.MIGRATIONS;
-import static io.acko.domain.disruption.PersistentClusters.holders;
 import static io.acko.domain.disruption.PersistentClusters.loseVolume;
 import static io.acko.domain.disruption.PersistentClusters.pods;
+import static io.acko.domain.disruption.PersistentClusters.records;
 import static io.acko.domain.disruption.PersistentClusters.recovered;
 import static io.acko.domain.disruption.PersistentClusters.replaceWithEmptyPod;
 import static io.acko.domain.disruption.PersistentClusters.spec;
 import static io.acko.domain.disruption.PersistentClusters.stable;
+import static io.acko.domain.disruption.PersistentClusters.withSingleCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.facts.MinClusterSize;
-import io.acko.domain.disruption.facts.RecordHolders;
+import io.acko.domain.disruption.records.NamespaceRecords;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.placement.Placements;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when the operator records other holders than those of the last stable cluster. */
-class RecoveryTrackerTest {
+class PlacementTrackerTest {
   @ParameterizedTest(name = "{0} is {1}: {2}")
   @CsvSource({
     "statistics/migrate_partitions_remaining, 0, 0 1 2",
@@ -74,7 +76,7 @@ class RecoveryTrackerTest {
     cluster.reporting("namespace/test/objects", records);
     cluster.reporting("namespace/test/master_objects", records).withHistoryUpdated();
 
-    assertThat(RecordHolders.latest(cluster.safety()).map(RecordHolders::pods))
+    assertThat(cluster.safety().records().of("test").map(NamespaceRecords::holders))
         .isEqualTo(Optional.of(pods("0 1 2")).filter(_ -> hasHolders));
   }
 
@@ -106,7 +108,7 @@ class RecoveryTrackerTest {
 
     cluster.joined("A1").reporting(MIGRATIONS, "7").withHistoryUpdated();
 
-    assertThat(holders(cluster).snapshot().sources())
+    assertThat(withSingleCopies(records(cluster)))
         .isEqualTo(sources.isEmpty() ? List.of() : pods(sources));
   }
 
@@ -117,7 +119,7 @@ class RecoveryTrackerTest {
 
     cluster.joined("A1").reporting(MIGRATIONS, "7").withHistoryUpdated();
 
-    assertThat(holders(cluster).snapshot().sources()).isEqualTo(pods("0 1 2"));
+    assertThat(withSingleCopies(records(cluster))).isEqualTo(pods("0 1 2"));
     assertThat(MinClusterSize.of(cluster.safety()).size()).isEqualTo(3);
     assertThat(cluster.operatorState().possibleDataLoss()).isPresent();
   }
@@ -139,7 +141,7 @@ class RecoveryTrackerTest {
 
     assertThat(holdersOf(cluster.joined("A1").reporting(MIGRATIONS, "7")))
         .isEqualTo(pods("0 1 2 3"));
-    assertThat(holders(cluster).snapshot().sources()).isEmpty();
+    assertThat(withSingleCopies(records(cluster))).isEmpty();
   }
 
   @Test
@@ -153,12 +155,12 @@ class RecoveryTrackerTest {
 
   @ParameterizedTest(name = "on PVCs: {0}")
   @ValueSource(booleans = {true, false})
-  void noHoldersAreRecordedWhileNoPodHasJoinedOrRecovered(boolean onPvcs) {
+  void placementStaysWhileNoPodHasJoinedOrRecovered(boolean onPvcs) {
     TestCluster cluster = onPvcs ? stable(3, 2) : TestCluster.stable(3);
 
     cluster.without("demo-0-2").joined("A1").reporting(MIGRATIONS, "7").withHistoryUpdated();
 
-    assertThat(cluster.operatorState().disruption().holders()).isEmpty();
+    assertThat(records(cluster).history().placements()).isEqualTo(Placements.of(pods("0 1 2"), 2));
   }
 
   @ParameterizedTest
@@ -186,12 +188,12 @@ class RecoveryTrackerTest {
   @CsvSource({"1,0 1,0", "3,0 1 2 3,''"})
   void podThatJoinsAClusterWithoutPvcsIsAHolderAndOnlyASingleNodeIsASource(
       int size, String expected, String sources) {
-    TestCluster cluster = TestCluster.stable(size).withSpec(Clusters.spec(size + 1));
+    TestCluster cluster = TestCluster.stable(size).withCopies(2).withSpec(Clusters.spec(size + 1));
     cluster.addPod("demo-0-" + size, 0, "A1");
 
     assertThat(holdersOf(cluster.joined("A1").reporting(MIGRATIONS, "7")))
         .isEqualTo(pods(expected));
-    assertThat(holders(cluster).snapshot().sources())
+    assertThat(withSingleCopies(records(cluster)))
         .isEqualTo(sources.isEmpty() ? List.of() : pods(sources));
   }
 
@@ -204,7 +206,7 @@ class RecoveryTrackerTest {
     cluster.reporting("namespace/test/replication-factor", "2");
 
     assertThat(holdersOf(cluster)).isEqualTo(pods("0 1"));
-    assertThat(holders(cluster).replicas("test")).isEqualTo(2);
+    assertThat(withSingleCopies(records(cluster))).isEqualTo(pods("0"));
   }
 
   @Test
@@ -234,6 +236,6 @@ class RecoveryTrackerTest {
   }
 
   private static List<String> holdersOf(TestCluster cluster) {
-    return holders(cluster.withHistoryUpdated()).pods();
+    return records(cluster.withHistoryUpdated()).holders();
   }
 }
