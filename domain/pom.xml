@@ -101,19 +101,20 @@
                 <class>io.acko.domain.breaker.*</class>
                 <class>io.acko.domain.disruption.facts.DataLossOverride*</class>
                 <class>io.acko.domain.disruption.facts.DeferredFactors*</class>
+                <class>io.acko.domain.disruption.facts.DepartingPods*</class>
                 <class>io.acko.domain.disruption.facts.Effect*</class>
-                <class>io.acko.domain.disruption.facts.HolderFiles*</class>
-                <class>io.acko.domain.disruption.facts.LoweredFactors*</class>
                 <class>io.acko.domain.disruption.facts.MinClusterSize*</class>
-                <class>io.acko.domain.disruption.facts.RecordHolders*</class>
                 <class>io.acko.domain.disruption.facts.ReplacementLoss*</class>
                 <class>io.acko.domain.disruption.facts.RequiredMembers*</class>
                 <class>io.acko.domain.disruption.facts.SuccessorStorage*</class>
+                <class>io.acko.domain.disruption.records.*</class>
                 <class>io.acko.domain.disruption.tracking.DataLossDetector*</class>
-                <class>io.acko.domain.disruption.tracking.NamespaceRecoveryTracker*</class>
-                <class>io.acko.domain.disruption.tracking.RecoveryTracker*</class>
+                <class>io.acko.domain.disruption.tracking.PlacementTracker*</class>
+                <class>io.acko.domain.disruption.tracking.StoreTracker*</class>
+                <class>io.acko.domain.disruption.tracking.UnseenMembers*</class>
                 <class>io.acko.domain.failure.*</class>
                 <class>io.acko.domain.observation.PodAdmission*</class>
+                <class>io.acko.domain.placement.*</class>
                 <class>io.acko.domain.policy.preflight.SuccessorCheck*</class>
                 <class>io.acko.domain.policy.resources.RepairPolicy*</class>
                 <class>io.acko.domain.reconcile.OutcomeEvaluator*</class>
@@ -129,14 +130,15 @@
                 <test>io.acko.domain.disruption.MinClusterSizeTest</test>
                 <test>io.acko.domain.disruption.MissingDataFilesTest</test>
                 <test>io.acko.domain.disruption.NewStorageTest</test>
-                <test>io.acko.domain.disruption.RecordHoldersTest</test>
+                <test>io.acko.domain.disruption.PlacementTrackerTest</test>
+                <test>io.acko.domain.disruption.RecordLocationsTest</test>
                 <test>io.acko.domain.disruption.RecordSurvivalTest</test>
                 <test>io.acko.domain.disruption.ReplacementLossTest</test>
-                <test>io.acko.domain.disruption.RecoveryTrackerTest</test>
                 <test>io.acko.domain.disruption.RequiredMembersTest</test>
                 <test>io.acko.domain.disruption.ServerFateTest</test>
                 <test>io.acko.domain.failure.*</test>
                 <test>io.acko.domain.observation.PodAdmissionTest</test>
+                <test>io.acko.domain.placement.*</test>
                 <test>io.acko.domain.policy.preflight.SuccessorCheckTest</test>
                 <test>io.acko.domain.policy.preflight.SuccessorNeedsTest</test>
                 <test>io.acko.domain.policy.resources.RepairPolicyTest</test>

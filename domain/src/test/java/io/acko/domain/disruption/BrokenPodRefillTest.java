@@ -84,7 +84,7 @@ class BrokenPodRefillTest {
   @Test
   void isRefusedAfterAnotherPodWasReplacedUnlessTheLossIsAccepted() {
     cluster.addPod(PEER, 0, "B0B");
-    cluster.joined("C0C");
+    cluster.joined("C0C").withHistoryUpdated();
     assertThat(blockers()).containsExactly(SafetyCheck.OTHERS_HOLD_RECORDS);
 
     cluster.accept(Loss.onlyOn(List.of(PEER, "demo-0-2")), "test");

@@ -710,7 +710,7 @@ class RecordLocationsTest {
         .podNames()
         .forEach(
             pod ->
-                cluster.pod(pod).responses().namespace("cache", 2).set("namespaces", "test;cache"));
+                cluster.pod(pod).responses().namespace("cache", 3).set("namespaces", "test;cache"));
     cluster.withPvcs();
 
     pods("1 2").forEach(pod -> cluster.without(pod).withoutObject(ObjectNames.pvc(volume, pod)));

@@ -75,7 +75,7 @@ public final class NodeLossChecks {
       return Optional.empty();
     }
     return Optional.of(
-        "namespace %s had %s replicas when the cluster was last stable, and %s left since then"
+        "namespace %s had %s replicas when the cluster was last stable, and some records may now be only on %s"
             .formatted(
                 namespace,
                 new DepartingPods(context, namespace)

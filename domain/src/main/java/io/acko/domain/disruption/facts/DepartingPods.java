@@ -135,6 +135,7 @@ public record DepartingPods(SafetyContext context, String namespace) {
             .records()
             .of(namespace)
             .filter(one -> one.holders().contains(pod) && !one.mayBeLost().contains(pod))
+            .filter(one -> !one.returnedEmpty().contains(pod))
             .isPresent();
   }
 

@@ -2,6 +2,7 @@ package io.acko.domain.disruption.records;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.placement.Placement;
 import io.acko.domain.placement.Placements;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
@@ -32,9 +33,10 @@ public final class NamespaceRecords {
   private final NamespaceHistory history;
   private final List<String> holders;
 
-  // These answers parse the server configuration, and one reconcile asks for them many times.
+  private final boolean stored;
+
+  // A state needs the parsed server configuration, and one reconcile asks for it many times.
   private final Map<String, StoreState> states = new TreeMap<>();
-  private Optional<Boolean> stored = Optional.empty();
 
   /** Compares the history of a namespace with an observation. */
   public NamespaceRecords(
@@ -47,6 +49,7 @@ public final class NamespaceRecords {
     this.name = name;
     this.history = history;
     this.holders = history.placements().stores();
+    this.stored = hasStore(store -> !store.pvcs().isEmpty()) && isStoredBySpec();
   }
 
   public String name() {
@@ -93,6 +96,18 @@ public final class NamespaceRecords {
   public List<String> mayBeLost() {
     return holdersIn(StoreState.UNKNOWN, StoreState.GONE).stream()
         .filter(pod -> fate(pod).hasStopped())
+        .toList();
+  }
+
+  /**
+   * Returns the holders that have left, and have returned with a new store that is still being
+   * filled. The oldest placement lacks them, because their former stores were subtracted from it.
+   */
+  public List<String> returnedEmpty() {
+    List<Placement> all = history.placements().all();
+    return holders.stream()
+        .filter(operatorState.disruption().lostNodes()::containsKey)
+        .filter(pod -> !all.getFirst().stores().contains(pod))
         .toList();
   }
 
@@ -160,10 +175,7 @@ public final class NamespaceRecords {
    * as soon as one pod has its file there.
    */
   public boolean isStored() {
-    if (stored.isEmpty()) {
-      stored = Optional.of(hasStore(store -> !store.pvcs().isEmpty()) && isStoredBySpec());
-    }
-    return stored.get();
+    return stored;
   }
 
   private boolean isStoredBySpec() {

@@ -207,7 +207,9 @@ public final class DataLossDetector {
     for (NamespaceRecords records : namespacesToKeep(context)) {
       List<String> lost = records.mayBeLost();
       if (records.couldHoldAllCopies(lost)) {
-        affected.put(records.name(), Stream.concat(lost.stream(), named.stream()).toList());
+        affected.put(
+            records.name(),
+            Stream.of(lost, records.returnedEmpty(), named).flatMap(List::stream).toList());
       }
     }
     return lossOf(affected, time, PossibleDataLoss.Kind.STORAGE_LOST);

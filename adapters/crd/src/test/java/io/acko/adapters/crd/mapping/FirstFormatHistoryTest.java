@@ -129,7 +129,7 @@ class FirstFormatHistoryTest {
       String stage, String previous, String start, boolean emptied) {
     String refill =
         """
-        "refill": {"pod": "demo-0-0", "previousUid": "%s", "namespaces": ["test"],
+        "refill": {"pod": "demo-0-0", "previousUid": "%s", "plan": {"namespaces": ["test"]},
           "startTime": "%s", "phase": "%s"}
         """
             .formatted(previous, start, stage);

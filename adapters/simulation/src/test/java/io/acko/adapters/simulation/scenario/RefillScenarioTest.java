@@ -462,7 +462,7 @@ class RefillScenarioTest {
     run.crash(TARGET).patch(OPERATION);
 
     assertThat(run.after(Duration.ofMinutes(10)).problem(Reason.REFILL_REFUSED).message())
-        .contains(PEER + ", " + TARGET + " left since then");
+        .contains("may now be only on " + PEER + ", " + TARGET);
     assertThat(run.emptied).isEmpty();
   }
 
