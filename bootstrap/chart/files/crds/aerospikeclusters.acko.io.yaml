@@ -6146,9 +6146,7 @@ spec:
                             type: "string"
                         type: "object"
                       holders:
-                        description: "The pods that hold the records, if the cluster\
-                          \ has recovered without a pod or another pod has joined\
-                          \ since lastStable."
+                        description: "Written by version 0.1.0, and converted to namespaces."
                         properties:
                           clusterKey:
                             description: "Cluster key that all Aerospike nodes reported.\
@@ -6162,12 +6160,12 @@ spec:
                           dataFiles:
                             additionalProperties:
                               type: "string"
-                            description: "First data files, by pod name and Aerospike\
-                              \ namespace."
+                            description: "Written by version 0.1.0, and converted\
+                              \ to namespaces."
                             type: "object"
                           failed:
-                            description: "Pods with a crashed server or a lost Kubernetes\
-                              \ node."
+                            description: "Written by version 0.1.0, and converted\
+                              \ to namespaces."
                             items:
                               type: "string"
                             type: "array"
@@ -6176,13 +6174,14 @@ spec:
                               items:
                                 type: "string"
                               type: "array"
-                            description: "Pods that are sources for only one Aerospike\
-                              \ namespace, by its name."
+                            description: "Written by version 0.1.0, and converted\
+                              \ to namespaces."
                             type: "object"
                           nodes:
                             additionalProperties:
                               type: "string"
-                            description: "Kubernetes nodes, by pod name."
+                            description: "Written by version 0.1.0, and converted\
+                              \ to namespaces."
                             type: "object"
                           pods:
                             additionalProperties:
@@ -6192,7 +6191,8 @@ spec:
                           pvcs:
                             additionalProperties:
                               type: "string"
-                            description: "UIDs of the PVCs, by PVC name."
+                            description: "Written by version 0.1.0, and converted\
+                              \ to namespaces."
                             type: "object"
                           replicas:
                             additionalProperties:
@@ -6202,8 +6202,8 @@ spec:
                               \ namespace."
                             type: "object"
                           sources:
-                            description: "Pods that each have the only copy of some\
-                              \ records, until the other pods have received them."
+                            description: "Written by version 0.1.0, and converted\
+                              \ to namespaces."
                             items:
                               type: "string"
                             type: "array"
@@ -6323,12 +6323,12 @@ spec:
                           dataFiles:
                             additionalProperties:
                               type: "string"
-                            description: "First data files, by pod name and Aerospike\
-                              \ namespace."
+                            description: "Written by version 0.1.0, and converted\
+                              \ to namespaces."
                             type: "object"
                           failed:
-                            description: "Pods with a crashed server or a lost Kubernetes\
-                              \ node."
+                            description: "Written by version 0.1.0, and converted\
+                              \ to namespaces."
                             items:
                               type: "string"
                             type: "array"
@@ -6337,13 +6337,14 @@ spec:
                               items:
                                 type: "string"
                               type: "array"
-                            description: "Pods that are sources for only one Aerospike\
-                              \ namespace, by its name."
+                            description: "Written by version 0.1.0, and converted\
+                              \ to namespaces."
                             type: "object"
                           nodes:
                             additionalProperties:
                               type: "string"
-                            description: "Kubernetes nodes, by pod name."
+                            description: "Written by version 0.1.0, and converted\
+                              \ to namespaces."
                             type: "object"
                           pods:
                             additionalProperties:
@@ -6353,7 +6354,8 @@ spec:
                           pvcs:
                             additionalProperties:
                               type: "string"
-                            description: "UIDs of the PVCs, by PVC name."
+                            description: "Written by version 0.1.0, and converted\
+                              \ to namespaces."
                             type: "object"
                           replicas:
                             additionalProperties:
@@ -6363,8 +6365,8 @@ spec:
                               \ namespace."
                             type: "object"
                           sources:
-                            description: "Pods that each have the only copy of some\
-                              \ records, until the other pods have received them."
+                            description: "Written by version 0.1.0, and converted\
+                              \ to namespaces."
                             items:
                               type: "string"
                             type: "array"
@@ -6397,6 +6399,72 @@ spec:
                         description: "Aerospike nodes that have left the cluster since\
                           \ lastStable, by pod name."
                         type: "object"
+                      namespaces:
+                        additionalProperties:
+                          properties:
+                            clusterKey:
+                              description: "Key of the last cluster that had all records\
+                                \ and had finished its migrations."
+                              type: "string"
+                            placements:
+                              description: "Where the records can be. Each entry says\
+                                \ that some record may be on only as many of its pods\
+                                \ as it has copies."
+                              items:
+                                properties:
+                                  copies:
+                                    description: "Number of these pods that have a\
+                                      \ copy of the record."
+                                    format: "int32"
+                                    type: "integer"
+                                  pods:
+                                    description: "Names of the pods."
+                                    items:
+                                      type: "string"
+                                    type: "array"
+                                type: "object"
+                              type: "array"
+                            startTime:
+                              description: "Time at which that cluster was first observed."
+                              format: "date-time"
+                              type: "string"
+                            stores:
+                              additionalProperties:
+                                properties:
+                                  container:
+                                    description: "ID of the server container."
+                                    type: "string"
+                                  emptied:
+                                    description: "True if the pod has since started\
+                                      \ without these records."
+                                    type: "boolean"
+                                  failed:
+                                    description: "True if the server has crashed or\
+                                      \ its Kubernetes node is lost."
+                                    type: "boolean"
+                                  file:
+                                    description: "First data file on a PVC, or none.\
+                                      \ Absent if the pod's configuration is unknown."
+                                    type: "string"
+                                  node:
+                                    description: "Kubernetes node of the pod."
+                                    type: "string"
+                                  podUID:
+                                    description: "UID of the pod."
+                                    type: "string"
+                                  pvcs:
+                                    additionalProperties:
+                                      type: "string"
+                                    description: "UIDs of the pod's PVCs, by PVC name."
+                                    type: "object"
+                                type: "object"
+                              description: "Where each pod keeps the namespace, by\
+                                \ pod name."
+                              type: "object"
+                          type: "object"
+                        description: "Where the records of each Aerospike namespace\
+                          \ are, by its name."
+                        type: "object"
                       outOfBlocks:
                         additionalProperties:
                           items:
@@ -6405,6 +6473,12 @@ spec:
                         description: "UIDs of the pods that have run out of free blocks\
                           \ and may lack writes, by namespace."
                         type: "object"
+                      podsToRestore:
+                        description: "Pods that a scale-down has removed, and that\
+                          \ the operator is bringing back."
+                        items:
+                          type: "string"
+                        type: "array"
                       possibleDataLoss:
                         description: "The most recent possible loss of records, kept\
                           \ for 24 hours."

@@ -116,6 +116,17 @@ class DataLossDetectorTest {
   }
 
   @Test
+  void reportAlsoNamesThePodThatHadReturnedEmptyBeforeTheLoss() {
+    TestCluster cluster = settled(4, 2);
+    replaceWithEmptyPod(cluster, "demo-0-1");
+    assertThat(loss(cluster.joined("A1").reporting(MINIMUM, "4").reporting(MIGRATIONS, "7"))).isEmpty();
+
+    loseVolume(cluster.without("demo-0-2"), "demo-0-2");
+
+    assertThat(loss(withoutCluster(cluster))).contains(report(cluster, Kind.STORAGE_LOST, "1 2"));
+  }
+
+  @Test
   void laterIncidentGetsItsOwnTime() {
     TestCluster cluster = crash(settled(3, 2), "1 2", "A1");
     loss(cluster);
