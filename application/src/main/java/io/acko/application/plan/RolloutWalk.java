@@ -11,6 +11,7 @@ import io.acko.domain.disruption.checks.LaterDisruption;
 import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.Effect;
+import io.acko.domain.disruption.facts.EffectClassifier;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
@@ -194,7 +195,7 @@ final class RolloutWalk {
    * updates the predicted capacity for the next step.
    */
   private void disrupt(String description, DisruptionRequest request) {
-    SafetyContext judged = context.with(Effect.of(request, context));
+    SafetyContext judged = context.with(EffectClassifier.classify(request, context));
     LaterDisruption disruption = new LaterDisruption(judged, capacity);
     for (FailedSafetyCheck blocker : disruption.blockers()) {
       waits.add(

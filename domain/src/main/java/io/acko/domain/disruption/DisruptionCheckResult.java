@@ -7,7 +7,7 @@ import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.disruption.checks.RecordCountCheck;
 import io.acko.domain.disruption.checks.SafetyResult;
 import io.acko.domain.disruption.facts.DisruptionRequest;
-import io.acko.domain.disruption.facts.Effect;
+import io.acko.domain.disruption.facts.EffectClassifier;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.tracking.RefillTracker;
 import io.acko.domain.disruption.tracking.SizeFlapping;
@@ -51,7 +51,7 @@ public sealed interface DisruptionCheckResult {
   /** Runs the safety checks and compares the result with the recorded disruption. */
   static DisruptionCheckResult of(
       SafetyContext cluster, DisruptionRequest request, ReconcileDelays delays) {
-    SafetyContext context = cluster.with(Effect.of(request, cluster));
+    SafetyContext context = cluster.with(EffectClassifier.classify(request, cluster));
     return switch (DisruptionGuard.check(context)) {
       case SafetyResult.Unsafe(List<FailedSafetyCheck> found) -> new Denied(found);
       case SafetyResult.Safe(String key) ->

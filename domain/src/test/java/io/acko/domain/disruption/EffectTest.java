@@ -13,6 +13,7 @@ import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.Effect.Returns;
 import io.acko.domain.disruption.facts.Effect.Stops;
+import io.acko.domain.disruption.facts.EffectClassifier;
 import io.acko.domain.observation.KubernetesNodeHealth;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.status.RestartReason;
@@ -176,6 +177,6 @@ class EffectTest {
   }
 
   private static Effect effect(DisruptionRequest request, TestCluster cluster) {
-    return Effect.of(request, cluster.safety());
+    return EffectClassifier.classify(request, cluster.safety());
   }
 }

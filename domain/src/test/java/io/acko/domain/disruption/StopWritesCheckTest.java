@@ -13,7 +13,7 @@ import io.acko.domain.disruption.checks.SafetyCheck;
 import io.acko.domain.disruption.checks.SafetyResult;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.DisruptionRequest;
-import io.acko.domain.disruption.facts.Effect;
+import io.acko.domain.disruption.facts.EffectClassifier;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.policy.ScaleDowns;
@@ -294,7 +294,8 @@ class StopWritesCheckTest {
   /** Returns the namespaces that the restart empties. It must pass the safety checks. */
   private static List<String> refilled(TestCluster cluster) {
     assertThat(blockers(cluster)).isEmpty();
-    SafetyContext context = cluster.safety().with(Effect.of(RESTART, cluster.safety()));
+    SafetyContext context =
+        cluster.safety().with(EffectClassifier.classify(RESTART, cluster.safety()));
     return PlannedRefills.plan(context).orElseThrow().namespaces();
   }
 

@@ -2,6 +2,7 @@ package io.acko.domain.disruption.checks;
 
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.Effect;
+import io.acko.domain.disruption.facts.EffectClassifier;
 import io.acko.domain.disruption.facts.SafetyContext;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,7 @@ public final class DisruptionGuard {
 
   /** Runs the checks that {@link Invariants} and {@link Scheduling} select for the request. */
   public static SafetyResult check(SafetyContext cluster, DisruptionRequest request) {
-    return check(cluster.with(Effect.of(request, cluster)));
+    return check(cluster.with(EffectClassifier.classify(request, cluster)));
   }
 
   /** Runs the checks that {@link SafetyContext#effect} requires. */

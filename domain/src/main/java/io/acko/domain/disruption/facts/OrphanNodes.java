@@ -6,6 +6,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedMembership;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import java.time.Duration;
 
 /**
  * Detects orphans: Aerospike nodes that could not join the cluster, because they started while the
@@ -22,6 +23,9 @@ import io.acko.domain.state.dynamicconfig.ReplicationFactors;
  * time, and it rejoins without a restart: see {@link StalledMigrations}.
  */
 public final class OrphanNodes {
+
+  /** How long a starting node may take to join the cluster, even on a slow host. */
+  static final Duration TIME_TO_JOIN = Duration.ofMinutes(2);
 
   private OrphanNodes() {}
 
@@ -83,10 +87,7 @@ public final class OrphanNodes {
 
   /** Returns whether the node has run long enough to join. */
   private static boolean hadTimeToJoin(AerospikeNodeInfo node) {
-    return node.host()
-        .uptime()
-        .map(up -> up.compareTo(StalledMigrations.STALL_THRESHOLD) > 0)
-        .is(true);
+    return node.host().uptime().map(up -> up.compareTo(TIME_TO_JOIN) > 0).is(true);
   }
 
   private static boolean isOrphan(AerospikeNodeInfo node) {

@@ -7,6 +7,8 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.DisruptionState;
@@ -14,6 +16,7 @@ import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Determines for each pod whether its server is a member of the cluster, and whether it may hold
@@ -79,8 +82,7 @@ record PodClassifier(ObservedCluster observed, DisruptionState history, RackTopo
     }
     // The pod was a member. It counts as empty only after the status lists it as a lost node,
     // because that entry makes the checks wait until the other nodes have noticed that it left.
-    return history.lostNodes().containsKey(pod)
-        && EphemeralStorage.hasNoPersistentData(observed, topology, pod);
+    return history.lostNodes().containsKey(pod) && hasNoPersistentData(pod);
   }
 
   /**
@@ -94,10 +96,8 @@ record PodClassifier(ObservedCluster observed, DisruptionState history, RackTopo
             .lastStable()
             .filter(stable -> hasSameKey(stable) || isBefore(created, stable.since()))
             .isEmpty()
-        && !EphemeralStorage.hasOnlyPvcs(
-            topology,
-            pod,
-            ref -> observed.object(ref).map(pvc -> isUnused(pvc, created)).orElse(true));
+        && !hasOnlyPvcs(
+            pod, ref -> observed.object(ref).map(pvc -> isUnused(pvc, created)).orElse(true));
   }
 
   /**
@@ -107,6 +107,31 @@ record PodClassifier(ObservedCluster observed, DisruptionState history, RackTopo
   private boolean hasSameKey(StableClusterSnapshot stable) {
     return stable.pods().keySet().stream()
         .anyMatch(pod -> observed.clusterKey(pod).is(stable.clusterKey()));
+  }
+
+  /**
+   * Returns whether the pod cannot have any data on persistent storage: it has no hostPath volume,
+   * and all its PVCs are known to be unbound.
+   */
+  private boolean hasNoPersistentData(String pod) {
+    return hasOnlyPvcs(pod, pvc -> observed.object(pvc).filter(Pvc::isUnbound).isPresent());
+  }
+
+  /** Returns whether a pod has no hostPath volume, and each of its PVCs passes the test. */
+  private boolean hasOnlyPvcs(String pod, Predicate<ObjectRef> test) {
+    return topology
+        .forPod(pod)
+        .map(set -> set.object().body().map("spec"))
+        .filter(
+            spec ->
+                spec.map("template").map("spec").list("volumes").maps().stream()
+                    .noneMatch(volume -> volume.get("hostPath").isPresent()))
+        .filter(
+            spec ->
+                spec.list("volumeClaimTemplates").maps().stream()
+                    .map(one -> ObjectNames.pvc(one.text("metadata", "name").orElse(""), pod))
+                    .allMatch(test))
+        .isPresent();
   }
 
   private static boolean isUnused(ObservedObject pvc, Optional<Instant> podCreated) {

@@ -32,7 +32,7 @@ public final class StalledMigrations {
    *
    * <p>The stall of a node without free blocks has its own threshold, {@code NO_PROGRESS}.
    */
-  public static final Duration STALL_THRESHOLD = Duration.ofMinutes(2);
+  public static final Duration STALL_THRESHOLD = OrphanNodes.TIME_TO_JOIN;
 
   /** Explains a stall that follows different replication factors. */
   public static final String MESSAGE =

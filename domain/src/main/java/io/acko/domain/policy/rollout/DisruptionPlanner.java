@@ -5,7 +5,7 @@ import io.acko.domain.disruption.DisruptionCheckResult;
 import io.acko.domain.disruption.checks.FailedSafetyCheck;
 import io.acko.domain.disruption.checks.SafetyCheck;
 import io.acko.domain.disruption.facts.DisruptionRequest;
-import io.acko.domain.disruption.facts.Effect;
+import io.acko.domain.disruption.facts.EffectClassifier;
 import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.ObservedPod;
@@ -143,7 +143,8 @@ public final class DisruptionPlanner {
    * hold, but a failure of the hook would not stop the restart.
    */
   private static List<WriteStep> hold(ReconcileContext context, DisruptionRequest restart) {
-    if (!MigrationHold.appliesTo(context.safety().with(Effect.of(restart, context.safety())))) {
+    if (!MigrationHold.appliesTo(
+        context.safety().with(EffectClassifier.classify(restart, context.safety())))) {
       return List.of();
     }
     // The hold lasts until the cluster has this size again. It is the size that the nodes report
