@@ -74,15 +74,19 @@ public final class DisruptionGuard {
   }
 
   private static SafetyResult run(Set<SafetyCheck> checks, SafetyContext context) {
-    List<FailedSafetyCheck> blockers = SafetyCheck.runAll(checks, context);
+    List<FailedSafetyCheck> blockers =
+        SafetyCheck.runAll(checks, context).entrySet().stream()
+            .flatMap(
+                result ->
+                    result.getValue().stream()
+                        .map(obstacle -> new FailedSafetyCheck(result.getKey(), obstacle)))
+            .toList();
     return blockers.isEmpty()
         ? new SafetyResult.Safe(key(context))
         : new SafetyResult.Unsafe(blockers);
   }
 
   private static String key(SafetyContext context) {
-    return MembershipChecks.key(context)
-        .filter(_ -> context.effect().reliesOnCluster())
-        .orElse(NO_KEY);
+    return context.clusterKey().filter(_ -> context.effect().reliesOnCluster()).orElse(NO_KEY);
   }
 }

@@ -93,7 +93,7 @@ public final class LaterDisruption {
           CapacityChecks.checkNoStopWrites(
               context, () -> FullNodes.addsRoom(context, capacity.get().layout())));
     }
-    return check.run(context).stream().map(FailedSafetyCheck::obstacle).toList();
+    return check.run(context);
   }
 
   /**

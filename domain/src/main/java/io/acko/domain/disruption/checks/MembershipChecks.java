@@ -14,11 +14,9 @@ import io.acko.domain.observation.ObservedMembership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks the cluster membership and migration state that each Aerospike node reports. */
@@ -158,7 +156,7 @@ final class MembershipChecks {
                 node -> node.membership().key(),
                 key -> !key.isEmpty() && !key.equals(ObservedMembership.NO_CLUSTER),
                 "has no cluster key"));
-    if (keys(context).size() > 1) {
+    if (context.clusterKeys().size() > 1) {
       failures.add(
           "the Aerospike nodes report different cluster keys: "
               + context.observed().describeClusters(context.members()));
@@ -166,20 +164,8 @@ final class MembershipChecks {
     return failures;
   }
 
-  /** Returns the cluster key if all responding members report the same one. */
-  static Optional<String> key(SafetyContext context) {
-    Set<String> keys = keys(context);
-    return keys.size() == 1 ? keys.stream().findFirst() : Optional.empty();
-  }
-
-  private static Set<String> keys(SafetyContext context) {
-    return context.nodes().stream()
-        .flatMap(node -> node.membership().key().known().stream())
-        .collect(Collectors.toSet());
-  }
-
   static List<String> stable(SafetyContext context) {
-    Optional<String> key = key(context);
+    Optional<String> key = context.clusterKey();
     return each(
         context,
         node -> node.membership().stability(),

@@ -139,7 +139,7 @@ public final class NodeLossChecks {
    * their responses are outdated.
    */
   static List<String> keyChanged(SafetyContext context) {
-    Optional<String> key = MembershipChecks.key(context);
+    Optional<String> key = context.clusterKey();
     List<String> failures = new ArrayList<>();
     for (Map.Entry<String, LostNode> lost :
         context

@@ -6,8 +6,9 @@ import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.status.Reason;
-import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -24,9 +25,9 @@ public enum SafetyCheck {
   /** The status reflects the current generation of the spec. */
   GENERATION_OBSERVED(Reason.GENERATION_NOT_OBSERVED, TimingChecks::generation),
   /** The cluster is neither paused nor being deleted. */
-  NOT_PAUSED(Reason.PAUSED, Scheduling::paused),
+  NOT_PAUSED(Reason.PAUSED, TimingChecks::paused),
   /** A maintenance window is open. Repairs are exempt. */
-  IN_MAINTENANCE_WINDOW(Reason.OUTSIDE_MAINTENANCE_WINDOW, Scheduling::maintenance),
+  IN_MAINTENANCE_WINDOW(Reason.OUTSIDE_MAINTENANCE_WINDOW, TimingChecks::maintenance),
   /**
    * Only one disruption runs in the cluster at a time. A repair is exempt, because the running
    * disruption may need the repair to finish. Instead, a repair requires all other pods to be
@@ -208,26 +209,23 @@ public enum SafetyCheck {
   }
 
   /**
-   * Runs the checks in their order. They share one forecast, because a forecast takes longer to
-   * compute than all the checks.
+   * Runs the checks, and returns the obstacles of each check in the order of the constants. The
+   * checks share one forecast, because a forecast takes longer to compute than all the checks.
    */
-  static List<FailedSafetyCheck> runAll(Set<SafetyCheck> checks, SafetyContext context) {
+  static Map<SafetyCheck, List<Obstacle>> runAll(Set<SafetyCheck> checks, SafetyContext context) {
     Reading<List<Assessment>> forecast =
         forecast(context, checks.stream().anyMatch(check -> check.needsForecast));
-    List<FailedSafetyCheck> failed = new ArrayList<>();
-    checks.forEach(check -> failed.addAll(check.failures(context, forecast)));
-    return List.copyOf(failed);
+    Map<SafetyCheck, List<Obstacle>> obstacles = new EnumMap<>(SafetyCheck.class);
+    checks.forEach(check -> obstacles.put(check, check.failures(context, forecast)));
+    return obstacles;
   }
 
-  List<FailedSafetyCheck> run(SafetyContext context) {
+  List<Obstacle> run(SafetyContext context) {
     return failures(context, forecast(context, needsForecast));
   }
 
-  private List<FailedSafetyCheck> failures(
-      SafetyContext context, Reading<List<Assessment>> forecast) {
-    return blockers.apply(context, forecast).stream()
-        .map(obstacle -> new FailedSafetyCheck(this, obstacle))
-        .toList();
+  private List<Obstacle> failures(SafetyContext context, Reading<List<Assessment>> forecast) {
+    return blockers.apply(context, forecast);
   }
 
   private static Reading<List<Assessment>> forecast(SafetyContext context, boolean isNeeded) {

@@ -1,10 +1,7 @@
 package io.acko.domain.disruption.checks;
 
 import io.acko.domain.disruption.facts.Effect;
-import io.acko.domain.disruption.facts.SafetyContext;
-import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -34,32 +31,5 @@ final class Scheduling {
       required.add(SafetyCheck.NO_BACKUP_RUNNING);
     }
     return required;
-  }
-
-  static List<String> paused(SafetyContext context) {
-    List<String> failures = new ArrayList<>();
-    if (context.spec().paused()) {
-      failures.add("reconciliation is paused; set spec.paused to false to continue");
-    }
-    if (context.observed().resource().deleting()) {
-      failures.add("the cluster is being deleted");
-    }
-    return failures;
-  }
-
-  static List<String> maintenance(SafetyContext context) {
-    if (context.spec().isMaintenanceTime(context.now())) {
-      return List.of();
-    }
-    String wait =
-        context
-            .spec()
-            .nextMaintenance(context.now())
-            .map(next -> "the next maintenance window opens at " + next)
-            .orElse("spec.maintenanceWindows has no valid window");
-    return List.of(
-        CanaryRollout.isRollout(context)
-            ? wait + ", but a pod that is drained meanwhile returns with the new revision"
-            : wait);
   }
 }

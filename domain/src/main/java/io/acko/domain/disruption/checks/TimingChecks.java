@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Makes a disruption wait until the operator has recorded the current spec and earlier disruptions
- * have ended.
+ * Makes a disruption wait until the operator has recorded the current spec, earlier disruptions
+ * have ended, and neither a pause nor the maintenance windows forbid it.
  */
 final class TimingChecks {
   private TimingChecks() {}
@@ -50,5 +50,32 @@ final class TimingChecks {
 
   private static String describe(Set<String> pods) {
     return pods.isEmpty() ? "a missing pod" : String.join(", ", pods);
+  }
+
+  static List<String> paused(SafetyContext context) {
+    List<String> failures = new ArrayList<>();
+    if (context.spec().paused()) {
+      failures.add("reconciliation is paused; set spec.paused to false to continue");
+    }
+    if (context.observed().resource().deleting()) {
+      failures.add("the cluster is being deleted");
+    }
+    return failures;
+  }
+
+  static List<String> maintenance(SafetyContext context) {
+    if (context.spec().isMaintenanceTime(context.now())) {
+      return List.of();
+    }
+    String wait =
+        context
+            .spec()
+            .nextMaintenance(context.now())
+            .map(next -> "the next maintenance window opens at " + next)
+            .orElse("spec.maintenanceWindows has no valid window");
+    return List.of(
+        CanaryRollout.isRollout(context)
+            ? wait + ", but a pod that is drained meanwhile returns with the new revision"
+            : wait);
   }
 }

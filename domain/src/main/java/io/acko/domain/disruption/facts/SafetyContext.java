@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -265,6 +266,19 @@ public record SafetyContext(
   /** Returns the info response of a pod. */
   public Reading<AerospikeNodeInfo> node(String pod) {
     return observed.node(pod);
+  }
+
+  /** Returns the cluster key if all responding members report the same one. */
+  public Optional<String> clusterKey() {
+    Set<String> keys = clusterKeys();
+    return keys.size() == 1 ? keys.stream().findFirst() : Optional.empty();
+  }
+
+  /** Returns the cluster keys that the responding members report. */
+  public Set<String> clusterKeys() {
+    return nodes.stream()
+        .flatMap(node -> node.membership().key().known().stream())
+        .collect(Collectors.toSet());
   }
 
   /**

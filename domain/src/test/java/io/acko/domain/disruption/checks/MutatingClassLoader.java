@@ -56,16 +56,18 @@ final class MutatingClassLoader extends ClassLoader {
             MutatingClassLoader::wrapReturn));
   }
 
-  /** Turns {@code return failures} into {@code return apply(failures, context)}. */
+  /** Turns {@code return failures} into {@code return apply(failures, this, context)}. */
   private static void wrapReturn(CodeBuilder code, CodeElement element) {
     if (element instanceof ReturnInstruction) {
-      code.aload(code.parameterSlot(0))
+      code.aload(code.receiverSlot())
+          .aload(code.parameterSlot(0))
           .invokestatic(
               ClassDesc.of(SafetyCheckMutation.class.getName()),
               "apply",
               MethodTypeDesc.of(
                   ConstantDescs.CD_List,
                   ConstantDescs.CD_List,
+                  ClassDesc.of(SafetyCheck.class.getName()),
                   ClassDesc.of(SafetyContext.class.getName())));
     }
     code.with(element);

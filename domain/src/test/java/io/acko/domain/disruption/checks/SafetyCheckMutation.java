@@ -2,6 +2,7 @@ package io.acko.domain.disruption.checks;
 
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.failure.Obstacle;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -31,14 +32,13 @@ final class SafetyCheckMutation {
   }
 
   /** Replaces the result of {@code SafetyCheck.failures}. */
-  static List<FailedSafetyCheck> apply(List<FailedSafetyCheck> failures, SafetyContext context) {
+  static List<Obstacle> apply(List<Obstacle> failures, SafetyCheck check, SafetyContext context) {
     if (failures.isEmpty()
         || context.effect().returns() == Effect.Returns.WITH_VOLUMES
         || !CURRENT.isBound()) {
       return failures;
     }
     SafetyCheckMutation mutation = CURRENT.get();
-    SafetyCheck check = failures.getFirst().check();
     if (mutation.suspended || !mutation.isSoleBlocker(check, context)) {
       return failures;
     }
