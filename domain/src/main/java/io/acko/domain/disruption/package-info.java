@@ -1,9 +1,17 @@
 /**
  * Decides whether a pod may be stopped. Such a stop is called a disruption.
  *
- * <p>The subpackage {@code facts} describes the cluster, {@code checks} evaluates those facts, and
- * {@code tracking} keeps the history. {@link io.acko.domain.disruption.checks.SafetyCheck} lists
- * the checks. This package requires that they pass twice, some seconds apart.
+ * <p>Each subpackage uses only those before it:
+ *
+ * <ol>
+ *   <li>{@code records} finds out where the records are.
+ *   <li>{@code facts} describes the cluster.
+ *   <li>{@code checks} evaluates those facts.
+ *   <li>{@code tracking} updates the history from each observation.
+ * </ol>
+ *
+ * <p>{@link io.acko.domain.disruption.checks.SafetyCheck} lists the checks. This package requires
+ * that they pass twice, some seconds apart.
  *
  * <p>A disruption needs fresh, positive responses from every Aerospike node, and an unknown value
  * blocks it. The reason is that Community Edition gives little protection (server 8.1.2). It cannot

@@ -2,6 +2,7 @@ package io.acko.domain.disruption.checks;
 
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.EphemeralStorage;
+import io.acko.domain.disruption.facts.MissingWrites;
 import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
@@ -86,7 +87,8 @@ public final class BrokenPodRefills {
     return NodeLossChecks.tooManyLost(context, name)
         .or(
             () ->
-                IncompleteReplicas.evidence(context, name)
+                new MissingWrites(context, name)
+                    .evidence()
                     .map(why -> "namespace " + name + " " + why))
         .map(why -> why + ", so some writes may be only on " + pod);
   }

@@ -5,6 +5,7 @@ import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.MigrationHold;
+import io.acko.domain.disruption.facts.MissingWrites;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Obstacle;
@@ -227,7 +228,7 @@ public final class EvictionChecks {
             .allMatch(name -> others.pod(name).filter(ObservedPod::ready).isPresent())
         && !NodeLossChecks.mayHaveLostAllReplicas(others)
         && ReplicationFactors.of(others.spec()).namespaces().stream()
-            .noneMatch(name -> IncompleteReplicas.forbidRefill(others, name));
+            .noneMatch(name -> new MissingWrites(others, name).needProtection());
   }
 
   private boolean isBroken(ObservedPod pod) {

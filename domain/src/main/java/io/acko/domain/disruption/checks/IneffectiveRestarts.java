@@ -1,14 +1,10 @@
 package io.acko.domain.disruption.checks;
 
+import io.acko.domain.disruption.facts.PodOrigin;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.state.topology.DesiredRevision;
-import io.acko.domain.state.topology.RackStatefulSet;
-import io.acko.domain.status.DisruptionState;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Prevents an endless loop of restarts (ADR 0067).
@@ -24,30 +20,9 @@ public final class IneffectiveRestarts {
    * that file from the ConfigMap when it starts. If the ConfigMap was being updated at that moment,
    * the pod may have copied another version, so a retry can help (ADR 0021).
    */
-  private static final int MAX_FOR_COPIED_FILE = 3;
+  public static final int MAX_FOR_COPIED_FILE = 3;
 
   private IneffectiveRestarts() {}
-
-  /**
-   * Records each pod that is still outdated after its restart. The entry stays until the pod is up
-   * to date, the pod template changes or the user forces a retry.
-   */
-  public static DisruptionState track(DisruptionState state, SafetyContext context) {
-    // Maps the UID of each new, outdated pod to the pod's name. A name therefore occurs once for
-    // each restart that had no effect.
-    TreeMap<String, String> all = new TreeMap<>(state.ineffectiveRestarts());
-    boolean isForced = context.observed().resource().retryToken().isPresent();
-    all.values().removeIf(name -> isForced || isResolved(context, name));
-    state.journal().active().stream()
-        .flatMap(current -> current.pods().entrySet().stream())
-        .flatMap(
-            old ->
-                context.pod(old.getKey()).filter(pod -> !pod.uid().equals(old.getValue())).stream())
-        .filter(pod -> isOutdatedOnCurrentTemplate(context, pod))
-        .filter(pod -> Collections.frequency(all.values(), pod.name()) < MAX_FOR_COPIED_FILE)
-        .forEach(pod -> all.put(pod.uid().text(), pod.name()));
-    return state.withIneffectiveRestarts(all);
-  }
 
   /**
    * Blocks another restart of a pod whose restarts had no effect, unless the pod must restart for a
@@ -56,7 +31,10 @@ public final class IneffectiveRestarts {
   static List<String> check(SafetyContext context) {
     return context
         .targetPods()
-        .filter(pod -> hasReachedLimit(context, pod) && isOutdatedOnCurrentTemplate(context, pod))
+        .filter(
+            pod ->
+                hasReachedLimit(context, pod)
+                    && PodOrigin.isOutdatedOnCurrentTemplate(context, pod))
         .filter(pod -> !PodChecks.needsRestartAnyway(context, pod))
         .map(
             pod ->
@@ -73,47 +51,5 @@ public final class IneffectiveRestarts {
     return Collections.frequency(
             context.operatorState().disruption().ineffectiveRestarts().values(), pod.name())
         >= (copiedOtherFile ? MAX_FOR_COPIED_FILE : 1);
-  }
-
-  /**
-   * Returns whether the pod is outdated although it was created from the current template. A pod
-   * whose configuration was changed at runtime does not count, because a restart does undo that
-   * change.
-   */
-  private static boolean isOutdatedOnCurrentTemplate(SafetyContext context, ObservedPod pod) {
-    return !context.revisions().isCurrent(pod.name())
-        && pod.containers().appliedSettings().isEmpty()
-        && revision(context, pod.name()).filter(one -> one.isTemplateOf(pod)).isPresent();
-  }
-
-  /**
-   * Returns whether the earlier restarts of this pod can be forgotten. That is so in three cases:
-   *
-   * <ul>
-   *   <li>The pod no longer belongs to a rack.
-   *   <li>The pod template has changed since the pod was created.
-   *   <li>The pod is up to date, and its server has started. Before that start, it is unknown which
-   *       configuration file the pod has copied.
-   * </ul>
-   */
-  private static boolean isResolved(SafetyContext context, String name) {
-    return context.topology().forPod(name).isEmpty()
-        || context
-            .pod(name)
-            .filter(
-                pod ->
-                    (context.revisions().isCurrent(name) && pod.isServerStarted())
-                        || revision(context, name)
-                            .filter(one -> !one.isTemplateOf(pod))
-                            .isPresent())
-            .isPresent();
-  }
-
-  private static Optional<DesiredRevision> revision(SafetyContext context, String pod) {
-    return context
-        .topology()
-        .forPod(pod)
-        .filter(RackStatefulSet::isObserved)
-        .map(set -> DesiredRevision.of(set.object()));
   }
 }

@@ -3,6 +3,7 @@ package io.acko.domain.disruption.checks;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.LostPodVolumes;
 import io.acko.domain.disruption.facts.LostPods;
+import io.acko.domain.disruption.facts.MissingWrites;
 import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.facts.SuccessorStorage;
@@ -115,7 +116,7 @@ public final class LostPodChecks {
             name,
             "namespace %s may have records only on the PVCs of %s, which was not a member when the cluster was last stable"
                 .formatted(name, pod));
-      } else if (IncompleteReplicas.forbidRefill(context, name)
+      } else if (new MissingWrites(context, name).needProtection()
           && SuccessorStorage.lossOnStop(context, name).isPresent()) {
         risks.put(
             name,

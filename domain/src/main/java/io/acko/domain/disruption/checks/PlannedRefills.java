@@ -3,6 +3,7 @@ package io.acko.domain.disruption.checks;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
+import io.acko.domain.disruption.facts.MissingWrites;
 import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
@@ -98,7 +99,7 @@ public final class PlannedRefills {
         !context.effect().endsStall()
             && context.targets().size() == 1
             && stored.stream().allMatch(name -> mayEmpty(context, name))
-            && stored.stream().noneMatch(name -> IncompleteReplicas.forbidRefill(context, name));
+            && stored.stream().noneMatch(name -> new MissingWrites(context, name).needProtection());
     return Optional.of(
         new RefillPlan(
             stored.stream()

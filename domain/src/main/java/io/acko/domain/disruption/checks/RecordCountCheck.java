@@ -2,6 +2,7 @@ package io.acko.domain.disruption.checks;
 
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
+import io.acko.domain.disruption.facts.MissingWrites;
 import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.NamespacePresence;
 import io.acko.domain.disruption.facts.SafetyContext;
@@ -31,14 +32,6 @@ import java.util.TreeMap;
  */
 public final class RecordCountCheck {
   /**
-   * The fraction of the records that may be missing without a report, because counts are inexact.
-   * For comparison: with two replicas, losing two of eight nodes loses about 3.6% of the records.
-   */
-  private static final double TOLERATED_FRACTION = 0.01;
-
-  private static final long TOLERATED_COUNT = 10;
-
-  /**
    * A tolerance for the recorded time of a loss. Another operator pod, with a different clock, may
    * have recorded that time.
    */
@@ -56,7 +49,7 @@ public final class RecordCountCheck {
   public static SortedMap<String, Long> toKeep(SafetyContext context) {
     SortedMap<String, Long> counts = new TreeMap<>(NamespaceFacts.recordCounts(context));
     counts.replaceAll(
-        (name, count) -> Math.max(0, count - IncompleteReplicas.acceptedRecords(context, name)));
+        (name, count) -> Math.max(0, count - new MissingWrites(context, name).acceptedRecords()));
     return counts;
   }
 
@@ -74,7 +67,7 @@ public final class RecordCountCheck {
     for (Map.Entry<String, Long> namespace : before.entrySet()) {
       long had = namespace.getValue();
       long has = after.getOrDefault(namespace.getKey(), 0L);
-      if (isSignificant(had - has, had)
+      if (NamespaceFacts.isSignificantShortfall(had - has, had)
           && !isGivenUp(context, namespace.getKey())
           && (!removesRecords(context, namespace.getKey())
               || mayHaveLostAllReplicas(context, namespace.getKey(), countedAt))) {
@@ -108,11 +101,6 @@ public final class RecordCountCheck {
     return hasOneReplica
         && (consent.covers(namespace, Loss.RECORDS)
             || consent.covers(namespace, Loss.onlyOn(removed)));
-  }
-
-  /** Returns whether more records are missing than inexact counts explain. */
-  static boolean isSignificant(long missing, long total) {
-    return missing > Math.max(TOLERATED_COUNT, total * TOLERATED_FRACTION);
   }
 
   private static boolean removesRecords(SafetyContext context, String name) {

@@ -12,6 +12,14 @@ import java.util.stream.Stream;
 
 /** What the members of a cluster report about their namespaces. */
 public final class NamespaceFacts {
+  /**
+   * The fraction of the records that may be missing without a report, because counts are inexact.
+   * For comparison: with two replicas, losing two of eight nodes loses about 3.6% of the records.
+   */
+  private static final double TOLERATED_FRACTION = 0.01;
+
+  private static final long TOLERATED_COUNT = 10;
+
   private NamespaceFacts() {}
 
   /** Returns the namespaces that exist on at least one node. */
@@ -41,5 +49,10 @@ public final class NamespaceFacts {
           values(context, name, ObservedNamespace::masterObjects).mapToLong(Long::longValue).sum());
     }
     return records;
+  }
+
+  /** Returns whether more records are missing than inexact counts explain. */
+  public static boolean isSignificantShortfall(long missing, long total) {
+    return missing > Math.max(TOLERATED_COUNT, total * TOLERATED_FRACTION);
   }
 }

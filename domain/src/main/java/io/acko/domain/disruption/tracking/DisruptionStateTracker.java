@@ -2,8 +2,6 @@ package io.acko.domain.disruption.tracking;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.checks.DisruptionGuard;
-import io.acko.domain.disruption.checks.IncompleteReplicas;
-import io.acko.domain.disruption.checks.IneffectiveRestarts;
 import io.acko.domain.disruption.checks.NodeLossChecks;
 import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.facts.NamespaceFacts;
@@ -92,8 +90,10 @@ public final class DisruptionStateTracker {
     Journal journal = DisruptionProgress.update(before.journal(), facts.observed());
     SafetyContext started = changed(facts, state -> state.withJournal(journal));
     DisruptionState after =
-        RefillTracker.track(IneffectiveRestarts.track(before, started), started);
-    return changed(started, _ -> IncompleteReplicas.track(after.withJournal(journal), started));
+        RefillTracker.track(IneffectiveRestartTracker.track(before, started), started);
+    return changed(
+        started,
+        _ -> after.withJournal(journal).withOutOfBlocks(OutOfBlocksTracker.track(started)));
   }
 
   /**
