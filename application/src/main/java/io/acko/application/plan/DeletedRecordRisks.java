@@ -3,6 +3,7 @@ package io.acko.application.plan;
 import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
+import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.state.storage.DeletedRecords;
@@ -52,7 +53,8 @@ public final class DeletedRecordRisks {
       return Stream.empty();
     }
     // The namespaces in which a requested refill is not possible until the user allows data loss.
-    List<String> kept = PlannedRefills.prevented(cluster, now);
+    List<String> kept =
+        PlannedRefills.prevented(SafetyContext.of(cluster, cluster.storedState(), now));
     if (!kept.isEmpty()) {
       // The command that allows data loss is omitted in a simulation, because its change ID would
       // not be valid for the real cluster.

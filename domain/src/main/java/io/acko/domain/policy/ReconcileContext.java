@@ -95,17 +95,9 @@ public record ReconcileContext(
 
   /** Returns the context with the last spec that was applied completely, if there is one. */
   public Optional<ReconcileContext> withAppliedSpec() {
-    return resource()
-        .status()
-        .appliedSpec()
-        .map(resource()::withSpec)
-        .map(
-            applied ->
-                new ReconcileContext(
-                    SafetyContext.of(observed().withResource(applied), operatorState(), now()),
-                    delays,
-                    cache,
-                    /* specUnverified= */ false));
+    return safety
+        .withAppliedSpec()
+        .map(applied -> new ReconcileContext(applied, delays, cache, /* specUnverified= */ false));
   }
 
   /**

@@ -32,6 +32,7 @@ import io.acko.domain.reconcile.report.RefillEvents;
 import io.acko.domain.reconcile.report.RejectedSpec;
 import io.acko.domain.reconcile.report.RolloutEvents;
 import io.acko.domain.reconcile.report.StatusCalculator;
+import io.acko.domain.reconcile.report.StatusFacts;
 import io.acko.domain.reconcile.report.StatusInput;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterStatus;
@@ -80,7 +81,8 @@ final class OutcomeEvaluator {
     ClusterResource resource = decision.observed().resource();
     Optional<Failure> failure = failure(decision, outcomes);
     CircuitBreakerTransition transition = transition(decision, outcomes, failure, now);
-    List<ClusterEvent> events = events(decision, outcomes, failure, transition, cache);
+    StatusFacts facts = facts(decision, outcomes, transition.next(), now);
+    List<ClusterEvent> events = events(decision, facts, outcomes, failure, transition, cache);
     WriteRetries retries = retries(decision, outcomes, transition.next(), now);
     if (decision.mode() instanceof ReconcileMode.Deleting(List<WaitReason> waits)
         && !DeletionPolicy.keepsRunning(decision.observed())) {
@@ -95,7 +97,7 @@ final class OutcomeEvaluator {
       return new ReconcileResult(
           events, deleting, List.of(), retries.nextAttempt(now).or(recheck), retries);
     }
-    StatusInput result = result(decision, outcomes, failure, transition, retries, now, cache);
+    StatusInput result = result(decision, facts, outcomes, failure, transition, retries, cache);
     ClusterStatus status = statusCalculator.calculate(result);
     // The start of a rolling restart precedes the event for its first pod.
     RolloutEvents.started(result, status).ifPresent(events::addFirst);
@@ -162,31 +164,36 @@ final class OutcomeEvaluator {
         : Optional.empty();
   }
 
+  private static StatusFacts facts(
+      ReconcileDecision decision, List<StepOutcome> outcomes, CircuitBreaker breaker, Instant now) {
+    boolean specAccepted =
+        decision.specAccepted()
+            && StepOutcomes.failure(StepOutcomes.withoutMonitoring(decision, outcomes))
+                .filter(one -> one.kind() == FailureKind.PERMANENT)
+                .isEmpty();
+    return StatusFacts.of(
+        decision.observed(), specAccepted, stateToPersist(decision, outcomes, breaker), now);
+  }
+
   private static StatusInput result(
       ReconcileDecision decision,
+      StatusFacts facts,
       List<StepOutcome> outcomes,
       Optional<Failure> failure,
       CircuitBreakerTransition transition,
       WriteRetries retries,
-      Instant now,
       ComputationCache cache) {
     List<StepOutcome> counted = StepOutcomes.withoutMonitoring(decision, outcomes);
     return new StatusInput(
-        decision.observed(),
-        decision.specAccepted()
-            && StepOutcomes.failure(counted)
-                .filter(one -> one.kind() == FailureKind.PERMANENT)
-                .isEmpty(),
+        facts,
         withDeferredSteps(decision.mode(), counted),
         hasChanges(decision, outcomes),
         StepOutcomes.removedPod(decision, outcomes),
         protectionFailure(decision, outcomes),
         failure,
         transition.next(),
-        stateToPersist(decision, outcomes, transition.next()),
         decision.warnings(),
         retries,
-        now,
         cache,
         PdbClosingCheck.result(decision, outcomes));
   }
@@ -435,6 +442,7 @@ final class OutcomeEvaluator {
 
   private static List<ClusterEvent> events(
       ReconcileDecision decision,
+      StatusFacts facts,
       List<StepOutcome> outcomes,
       Optional<Failure> failure,
       CircuitBreakerTransition transition,
@@ -450,7 +458,7 @@ final class OutcomeEvaluator {
       if (outcomes.get(i) instanceof StepOutcome.Done(var version)) {
         WriteStep step = decision.plan().inRunOrder(outcomes).get(i);
         EventFactory.of(step, version, decision.observed()).ifPresent(events::add);
-        RefillEvents.of(step, decision).ifPresent(events::add);
+        RefillEvents.of(step, decision, facts).ifPresent(events::add);
         EventFactory.preflightSkipped(step, decision.observed(), cache)
             .filter(event -> !events.contains(event))
             .ifPresent(events::add);

@@ -19,7 +19,6 @@ import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Refill;
 import io.acko.domain.status.RefillPlan;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -127,9 +126,9 @@ public final class PlannedRefills {
   }
 
   /** Predicts which namespaces prevent a requested refill until the user accepts data loss. */
-  public static List<String> prevented(ObservedCluster observed, Instant now) {
+  public static List<String> prevented(SafetyContext all) {
+    ObservedCluster observed = all.observed();
     ClusterResource resource = observed.resource();
-    SafetyContext all = SafetyContext.of(observed, resource.status().operatorState(), now);
     SafetyContext withoutOne = all.evicting(all.members().stream().limit(1).toList());
     // The room is known only if every pod that will exist has reported it.
     Stream<String> withoutRoom =

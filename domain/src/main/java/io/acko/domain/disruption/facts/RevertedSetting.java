@@ -8,7 +8,6 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.DynamicSetting;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,15 +29,15 @@ public record RevertedSetting(ObservedPod pod, DynamicSetting specified, boolean
    * Returns the settings to set back, in the order of their commands. If the records would not fit
    * under the limits of the spec, the list is empty, and the status reports {@code ConfigDrift}.
    */
-  public static List<RevertedSetting> toRestore(ObservedCluster observed, Instant now) {
+  public static List<RevertedSetting> toRestore(SafetyContext context) {
     List<RevertedSetting> reverted =
-        of(observed).stream().filter(RevertedSetting::isInEffect).toList();
+        of(context.observed()).stream().filter(RevertedSetting::isInEffect).toList();
     if (reverted.isEmpty()) {
       return List.of();
     }
     List<String> pods = reverted.stream().map(setting -> setting.pod.name()).toList();
     boolean fits =
-        CapacityFacts.of(SafetyContext.of(observed, observed.storedState(), now))
+        CapacityFacts.of(context.withStoredState())
             .map(facts -> facts.cluster().withLimits(pods, facts::asSpecified).breaches().isEmpty())
             .is(true);
     return fits ? reverted.reversed() : List.of();

@@ -5,6 +5,7 @@ import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.records.RecordLocations;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
@@ -17,6 +18,7 @@ import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.StableClusterSnapshot;
@@ -56,7 +58,11 @@ public record SafetyContext(
     List<String> members,
     List<AerospikeNodeInfo> nodes) {
 
-  /** Classifies the pods of an observation. */
+  /**
+   * Classifies the pods of an observation. Only the classes that {@code FactsAreBuiltOnceTest}
+   * lists may call this method. Other code gets the facts from its caller, and derives any variant
+   * with a method such as {@link #withAppliedSpec}.
+   */
   public static SafetyContext of(
       ObservedCluster observed, PersistedOperatorState state, Instant now) {
     return of(observed, state, now, RackTopology.of(observed), PodRevisionComparison.of(observed));
@@ -91,6 +97,51 @@ public record SafetyContext(
     return later.equals(operatorState) && effect.equals(Effect.NONE)
         ? this
         : of(observed, later, now, topology, revisions);
+  }
+
+  /**
+   * Returns the facts with the state as the status has it, not yet updated from this observation,
+   * and without an effect.
+   */
+  public SafetyContext withStoredState() {
+    return withOperatorState(observed.storedState());
+  }
+
+  /**
+   * Returns the facts for the last valid spec, with the same history and without an effect. The
+   * spec stays the same if the status records no valid spec.
+   */
+  public SafetyContext withLastValidSpec() {
+    return of(observed.withLastValidSpec(), operatorState, now);
+  }
+
+  /**
+   * Returns the facts for the last spec that was applied completely, with the same history and
+   * without an effect. Empty if no spec has been applied yet.
+   */
+  public Optional<SafetyContext> withAppliedSpec() {
+    return observed
+        .status()
+        .appliedSpec()
+        .map(observed.resource()::withSpec)
+        .map(this::withResource);
+  }
+
+  /**
+   * Returns the facts once the status has the applied spec and the milestones of {@code next}, with
+   * the same history and without an effect.
+   */
+  public SafetyContext withProgressOf(ClusterStatus next) {
+    ClusterStatus status =
+        observed.status().toBuilder()
+            .appliedSpec(next.appliedSpec())
+            .milestones(next.milestones())
+            .build();
+    return withResource(observed.resource().withStatus(status));
+  }
+
+  private SafetyContext withResource(ClusterResource resource) {
+    return of(observed.withResource(resource), operatorState, now);
   }
 
   /**

@@ -144,7 +144,7 @@ public final class DynamicConfigPolicy implements ReconcilePolicy {
       return new PolicyResult.InSync();
     }
     List<WriteStep> steps = new ArrayList<>();
-    for (RevertedSetting setting : RevertedSetting.toRestore(context.observed(), context.now())) {
+    for (RevertedSetting setting : RevertedSetting.toRestore(context.safety())) {
       SetConfigSteps.step(context, setting.pod().name(), setting.specified().commands())
           .ifPresent(steps::add);
     }

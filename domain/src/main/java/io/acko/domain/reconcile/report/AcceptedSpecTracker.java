@@ -60,7 +60,8 @@ final class AcceptedSpecTracker {
     // The last condition prevents a return to the applied spec if that would truncate or drop data
     // files that now hold records.
     return (isRejected || isUnwritten(accepted, applied) || failsOnPod(accepted, applied))
-        && RevertedStorage.find(applied, DepartingPods.mayHoldOnlyCopy(input.safety()))
+        && RevertedStorage.find(
+                applied, DepartingPods.mayHoldOnlyCopy(input.facts().ofCurrentSpec()))
             .findAny()
             .isEmpty();
   }

@@ -59,7 +59,8 @@ final class ChangeProblems {
             .filter(
                 entry ->
                     entry.pods().keySet().stream()
-                        .noneMatch(pod -> RefillRequest.repairs(input.safety(), pod)));
+                        .noneMatch(
+                            pod -> RefillRequest.repairs(input.facts().ofCurrentSpec(), pod)));
     return lostPod(input)
         .or(
             () ->
@@ -77,10 +78,9 @@ final class ChangeProblems {
   static Optional<Problem> lostPod(StatusInput input) {
     // The last accepted spec decides whether lost pods are replaced. A paused cluster uses the
     // current spec instead, because only the current spec shows the pause.
-    ObservedCluster observed =
-        input.observed().spec().paused() ? input.observed() : input.inEffect();
-    for (NodeOutage outage : LostPods.candidates(observed, input.operatorState())) {
-      SafetyContext context = SafetyContext.of(observed, input.operatorState(), input.now());
+    SafetyContext context =
+        input.observed().spec().paused() ? input.facts().ofCurrentSpec() : input.facts().inEffect();
+    for (NodeOutage outage : LostPods.candidates(context.observed(), context.operatorState())) {
       if (DisruptionGuard.check(context, LostPodChecks.request(outage))
           instanceof SafetyResult.Unsafe(List<FailedSafetyCheck> blockers)) {
         String pod = outage.pod().name();
@@ -158,7 +158,8 @@ final class ChangeProblems {
         .map(applied -> input.observed().withResource(resource.withSpec(applied)))
         .flatMap(
             reverted ->
-                RevertedStorage.find(reverted, DepartingPods.mayHoldOnlyCopy(input.safety())))
+                RevertedStorage.find(
+                    reverted, DepartingPods.mayHoldOnlyCopy(input.facts().ofCurrentSpec())))
         .findAny()
         .isPresent();
   }
@@ -173,18 +174,7 @@ final class ChangeProblems {
    * that is about to be written.
    */
   static Optional<Problem> refusedDrains(StatusInput input, ClusterStatus next) {
-    ObservedCluster observed = input.inEffect();
-    ClusterStatus status =
-        observed.status().toBuilder()
-            .appliedSpec(next.appliedSpec())
-            .milestones(next.milestones())
-            .build();
-    SafetyContext context =
-        SafetyContext.of(
-            observed.withResource(observed.resource().withStatus(status)),
-            input.operatorState(),
-            input.now());
-    EvictionChecks checks = new EvictionChecks(context);
+    EvictionChecks checks = new EvictionChecks(input.facts().inEffect().withProgressOf(next));
     return checks
         .refusal()
         .map(

@@ -25,7 +25,6 @@ import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.NamespaceStatus;
 import io.acko.domain.status.Problem;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,8 +76,8 @@ record ClusterHealth(
    * Compares the cluster with the spec that is in effect. Only {@code configPending} is computed
    * from {@code requested}, the user's latest spec.
    */
-  static ClusterHealth of(
-      ObservedCluster observed, ClusterSpec requested, Instant now, ComputationCache cache) {
+  static ClusterHealth of(SafetyContext inEffect, ClusterSpec requested, ComputationCache cache) {
+    ObservedCluster observed = inEffect.observed();
     ClusterSpec spec = observed.spec();
     List<ObservedPod> serving =
         observed.pods().stream()
@@ -87,23 +86,21 @@ record ClusterHealth(
     List<AerospikeNodeInfo> nodes =
         serving.stream().flatMap(pod -> observed.node(pod.name()).known().stream()).toList();
     boolean all = nodes.size() == serving.size() && !nodes.isEmpty();
-    PodRevisionComparison revisions = PodRevisionComparison.of(observed);
+    PodRevisionComparison revisions = inEffect.revisions();
     List<String> dynamic = DynamicConfigPlan.podsWithoutRestart(observed);
     SortedMap<String, NamespaceStatus> namespaces =
         NamespaceStatusCalculator.of(observed, observed.status().namespaces());
     boolean changesConfig =
         observed.storedState().dynamicConfig().isPresent()
-            || !RevertedSetting.toRestore(observed, now).isEmpty()
+            || !RevertedSetting.toRestore(inEffect).isEmpty()
             || !configPending(observed, observed.spec(), cache).isEmpty();
     return new ClusterHealth(
         isHibernated(observed) ? 0 : spec.size(),
         (int) serving.stream().filter(ObservedPod::ready).count(),
         new PendingPods(observed)
             .problems(
-                now,
-                pod ->
-                    DepartingPods.haveCopiesElsewhere(
-                        SafetyContext.of(observed, observed.storedState(), now), List.of(pod))),
+                inEffect.now(),
+                pod -> DepartingPods.haveCopiesElsewhere(inEffect.withStoredState(), List.of(pod))),
         revisions.outdated().keySet().stream().filter(pod -> !dynamic.contains(pod)).toList(),
         dynamic,
         revisions.pending(),

@@ -208,7 +208,8 @@ final class CopyCounter {
       return Optional.of("a full replica may lack writes");
     }
     List<String> lost = List.copyOf(state.lostNodes().keySet());
-    if (!lost.isEmpty() && input.safety().records().couldHoldAllCopies(lost, namespace)) {
+    if (!lost.isEmpty()
+        && input.facts().ofCurrentSpec().records().couldHoldAllCopies(lost, namespace)) {
       return Optional.of("all replicas of some records may have left");
     }
     boolean migrating =

@@ -83,7 +83,7 @@ final class DataProblems {
           "Recent writes to namespace %s may be lost: %s %s".formatted(namespaces, pods, how));
     }
     DisruptionState state = input.operatorState().disruption();
-    SafetyContext context = SafetyContext.of(input.observed(), input.operatorState(), input.now());
+    SafetyContext context = input.facts().ofCurrentSpec();
     Problem.Severity whileItLasts =
         planned.explainsAllAbsences() && DataLossDetector.isAccepted(context, loss)
             ? Problem.Severity.INFO
@@ -163,7 +163,7 @@ final class DataProblems {
     // A node stays listed as lost until the migrations after its return have ended.
     List<String> absent =
         lost.stream().filter(pod -> !hasReturned(input, podProblems, pod)).toList();
-    SafetyContext context = SafetyContext.of(input.inEffect(), input.operatorState(), input.now());
+    SafetyContext context = input.facts().inEffect();
     List<String> withoutReplica =
         context.records().all().stream()
             .filter(records -> records.couldHoldAllCopies(absent))

@@ -39,7 +39,7 @@ final class DeletedPvcProblems {
     if (deleted.isEmpty()) {
       return List.of();
     }
-    SafetyContext context = SafetyContext.of(observed, input.operatorState(), input.now());
+    SafetyContext context = input.facts().inEffect();
     boolean coversAllCopies =
         !DepartingPods.haveCopiesElsewhere(
             context, deleted.stream().map(Pvc::pod).distinct().toList());

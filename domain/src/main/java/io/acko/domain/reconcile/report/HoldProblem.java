@@ -41,7 +41,7 @@ final class HoldProblem {
   private HoldProblem() {}
 
   static Optional<Problem> of(StatusInput input, PlannedChange planned, ClusterStatus next) {
-    SafetyContext context = input.safety();
+    SafetyContext context = input.facts().ofCurrentSpec();
     if (!MigrationHold.isActive(context)) {
       return Optional.empty();
     }
@@ -73,12 +73,12 @@ final class HoldProblem {
    * contains nodes that have returned.
    */
   private static List<String> absentPods(StatusInput input) {
-    return AbsentMembers.of(input.safety())
+    return AbsentMembers.of(input.facts().ofCurrentSpec())
         .map(AbsentMembers::pods)
         .orElseGet(
             () ->
                 input.operatorState().disruption().lostNodes().keySet().stream()
-                    .filter(pod -> !input.safety().isServing(pod))
+                    .filter(pod -> !input.facts().ofCurrentSpec().isServing(pod))
                     .toList());
   }
 
@@ -128,7 +128,7 @@ final class HoldProblem {
     List<String> ways = new ArrayList<>(List.of("remove what keeps " + pods + " from starting"));
     int size =
         absent.size()
-            + AbsentMembers.of(input.safety())
+            + AbsentMembers.of(input.facts().ofCurrentSpec())
                 .map(AbsentMembers::formerSize)
                 .orElse(observed.spec().size());
     // With OrderedReady, the StatefulSet creates no further pod while one is not ready.
@@ -142,7 +142,7 @@ final class HoldProblem {
     }
     Advice advice = Advice.of(String.join("; or ", ways));
     if (ClusterPvcs.of(observed).all().stream().anyMatch(pvc -> absent.contains(pvc.pod()))
-        && DepartingPods.haveCopiesElsewhere(input.safety(), absent)) {
+        && DepartingPods.haveCopiesElsewhere(input.facts().ofCurrentSpec(), absent)) {
       return advice.or(
           new LastResort(
               "if the volume of " + pods + " is permanently lost, delete its PVCs and the pod",

@@ -38,7 +38,7 @@ record IncompleteClusterProblem(Problem problem, List<String> awaited) {
         || !nodes.stream().allMatch(node -> node.membership().member().is(false))) {
       return Optional.empty();
     }
-    SafetyContext context = SafetyContext.of(observed, input.operatorState(), input.now());
+    SafetyContext context = input.facts().inEffect();
     MinClusterSize minimum = MinClusterSize.of(context);
     if (minimum.equals(MinClusterSize.NONE)
         || (minimum.required().isEmpty() && context.neverFormed())) {

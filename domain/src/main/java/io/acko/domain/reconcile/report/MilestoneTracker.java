@@ -84,7 +84,7 @@ final class MilestoneTracker {
    */
   private static boolean isRestartFinished(StatusInput input, ClusterHealth health) {
     DisruptionState state = input.operatorState().disruption();
-    Set<String> ignored = input.safety().ignored();
+    Set<String> ignored = input.facts().ofCurrentSpec().ignored();
     return state.journal().current().isEmpty()
         && state.lostNodes().isEmpty()
         && ignored.containsAll(health.outdated())

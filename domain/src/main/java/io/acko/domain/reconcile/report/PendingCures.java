@@ -62,7 +62,7 @@ final class PendingCures {
         .map(obstacle -> heldUpBy(obstacle).after(IN_SPEC))
         .orElseGet(
             () ->
-                StalledMigrations.needRoomWithoutRestart(input.safety())
+                StalledMigrations.needRoomWithoutRestart(input.facts().ofCurrentSpec())
                     ? addPod(input.observed())
                     : Advice.AWAIT_CHANGE);
   }

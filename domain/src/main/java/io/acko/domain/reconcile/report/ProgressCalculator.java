@@ -1,6 +1,5 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;
@@ -81,13 +80,10 @@ final class ProgressCalculator {
     this.input = input;
     this.health = health;
     observed = input.inEffect();
-    topology = RackTopology.of(observed);
+    topology = input.facts().inEffect().topology();
     before = input.before();
     state = input.operatorState().disruption();
-    ignored =
-        health.allPodsReady()
-            ? Set.of()
-            : SafetyContext.of(observed, input.operatorState(), input.now()).ignored();
+    ignored = health.allPodsReady() ? Set.of() : input.facts().inEffect().ignored();
     if (!observed.resource().hasStoppedForHibernation()) {
       findPods();
     }

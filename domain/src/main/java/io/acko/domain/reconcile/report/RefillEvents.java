@@ -1,6 +1,5 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.records.RecordLocations;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -38,7 +37,8 @@ public final class RefillEvents {
    * Returns the event for a refill command: the pod annotation with which the operator lets a pod
    * empty its storage, or makes the pod keep it. Any other step has no such event.
    */
-  public static Optional<ClusterEvent> of(WriteStep step, ReconcileDecision decision) {
+  public static Optional<ClusterEvent> of(
+      WriteStep step, ReconcileDecision decision, StatusFacts facts) {
     if (!(step instanceof WriteStep.Annotate command)
         || !command.annotation().equals(ObjectNames.REFILL_COMMAND)) {
       return Optional.empty();
@@ -61,7 +61,7 @@ public final class RefillEvents {
     // With a history, the transitions of the status report a pod that keeps its storage. A cluster
     // that never formed has no records that could return.
     if (state.lastStable().isPresent()
-        || SafetyContext.of(observed, decision.stateAlways(), decision.at()).neverFormed()) {
+        || facts.ofCurrentSpec().withOperatorState(decision.stateAlways()).neverFormed()) {
       return Optional.empty();
     }
     // The status may have been lost together with a pending refill. But clients can also have used

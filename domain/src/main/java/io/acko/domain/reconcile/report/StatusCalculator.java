@@ -74,7 +74,7 @@ public final class StatusCalculator {
     ClusterResource resource = input.observed().resource();
     ClusterStatus before = resource.status();
     ClusterHealth health =
-        ClusterHealth.of(input.inEffect(), resource.spec(), input.now(), input.cache());
+        ClusterHealth.of(input.facts().inEffect(), resource.spec(), input.cache());
     SortedMap<String, Member> members = MemberTracker.of(input);
     List<Problem> pods = PodProblems.of(input, health.podProblems(), members);
     Advisor advisor = new Advisor(input, health, pods);

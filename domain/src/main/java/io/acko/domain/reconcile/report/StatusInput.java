@@ -1,7 +1,6 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.breaker.CircuitBreaker;
-import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.BootstrapState;
@@ -22,43 +21,55 @@ import java.util.Optional;
 /**
  * The input from which a status is computed.
  *
- * @param observed the state observed before the steps ran
- * @param specAccepted whether the observed spec is in effect; false if the last valid spec is used
- *     instead
  * @param changedObjects whether the reconcile changed objects, which makes the observation outdated
  * @param removedPod whether the reconcile evicted or deleted a pod to restart it
  * @param failure what has kept this reconcile from applying the spec, if it has tried
  * @param protectionFailure the failure of a write that lets pods start or keeps drains safe, such
  *     as a PDB update
  * @param breaker the circuit breaker after the reconcile
- * @param operatorState the operator state to persist
  * @param warnings the validation warnings for the spec
  * @param retries the writes that are backing off
  * @param pdbClosing whether admission accepts a PDB that blocks evictions, as far as this reconcile
  *     has tested it
  */
 public record StatusInput(
-    ObservedCluster observed,
-    boolean specAccepted,
+    StatusFacts facts,
     ReconcileMode mode,
     boolean changedObjects,
     boolean removedPod,
     Optional<Problem> protectionFailure,
     Optional<Failure> failure,
     CircuitBreaker breaker,
-    PersistedOperatorState operatorState,
     List<ValidationFinding> warnings,
     WriteRetries retries,
-    Instant now,
     ComputationCache cache,
     PdbClosing pdbClosing) {
   public StatusInput {
     warnings = List.copyOf(warnings);
   }
 
+  /** Returns the state observed before the steps ran, with the current spec. */
+  ObservedCluster observed() {
+    return facts.ofCurrentSpec().observed();
+  }
+
+  /** Returns whether the current spec is in effect, and not the last valid spec. */
+  boolean specAccepted() {
+    return facts.specAccepted();
+  }
+
+  /** Returns the operator state to persist. */
+  PersistedOperatorState operatorState() {
+    return facts.inEffect().operatorState();
+  }
+
+  Instant now() {
+    return facts.inEffect().now();
+  }
+
   /** Returns the stored status. */
   ClusterStatus before() {
-    return observed.status();
+    return observed().status();
   }
 
   /**
@@ -85,16 +96,12 @@ public record StatusInput(
                 .map(write -> new Problem(Reason.PROTECTION_DEGRADED, write.message())));
   }
 
-  SafetyContext safety() {
-    return SafetyContext.of(observed, operatorState, now);
-  }
-
   Optional<BootstrapState> unfinishedBootstrap() {
     return BootstrapState.of(inEffect()).filter(state -> !state.hasEnded());
   }
 
   /** Returns the observation with the spec that is in effect. */
   ObservedCluster inEffect() {
-    return specAccepted ? observed : observed.withLastValidSpec();
+    return facts.inEffect().observed();
   }
 }

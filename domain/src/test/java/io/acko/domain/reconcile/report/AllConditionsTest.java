@@ -466,18 +466,16 @@ class AllConditionsTest {
     return new StatusCalculator("test")
         .calculate(
             new StatusInput(
-                view,
-                /* specAccepted= */ true,
+                StatusFacts.of(
+                    view, /* specAccepted= */ true, PersistedOperatorState.EMPTY, cluster.now()),
                 new ReconcileMode.Active(List.of()),
                 false,
                 /* removedPod= */ false,
                 Optional.empty(),
                 Optional.empty(),
                 CircuitBreaker.NEW,
-                PersistedOperatorState.EMPTY,
                 List.of(),
                 WriteRetries.NONE,
-                cluster.now(),
                 new ComputationCache(),
                 new PdbClosing.Unknown()));
   }

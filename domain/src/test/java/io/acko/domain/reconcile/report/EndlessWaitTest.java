@@ -133,22 +133,23 @@ class EndlessWaitTest {
   private Advice advice(Problem problem, List<Problem> pods) {
     StatusInput input =
         new StatusInput(
-            cluster.observed(),
-            /* specAccepted= */ true,
+            StatusFacts.of(
+                cluster.observed(),
+                /* specAccepted= */ true,
+                cluster.operatorState(),
+                cluster.now()),
             new ReconcileMode.Active(List.of()),
             /* changedObjects= */ false,
             /* removedPod= */ false,
             Optional.empty(),
             Optional.empty(),
             cluster.status().breaker(),
-            cluster.operatorState(),
             List.of(),
             WriteRetries.NONE,
-            cluster.now(),
             cluster.cache(),
             new PdbClosing.Unknown());
     ClusterHealth health =
-        ClusterHealth.of(input.observed(), cluster.spec(), input.now(), input.cache());
+        ClusterHealth.of(input.facts().inEffect(), cluster.spec(), input.cache());
     return new Advisor(input, health, pods).advise(List.of(problem)).getFirst().advice();
   }
 }

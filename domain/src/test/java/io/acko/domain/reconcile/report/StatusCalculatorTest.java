@@ -179,18 +179,19 @@ class StatusCalculatorTest {
 
   private static StatusInput result(ObservedCluster view, Duration later) {
     return new StatusInput(
-        view,
-        /* specAccepted= */ true,
+        StatusFacts.of(
+            view,
+            /* specAccepted= */ true,
+            PersistedOperatorState.EMPTY,
+            Clusters.NOON.plus(later)),
         new ReconcileMode.Active(List.of()),
         false,
         /* removedPod= */ false,
         Optional.empty(),
         Optional.empty(),
         CircuitBreaker.NEW,
-        PersistedOperatorState.EMPTY,
         List.of(),
         WriteRetries.NONE,
-        Clusters.NOON.plus(later),
         new ComputationCache(),
         new PdbClosing.Unknown());
   }
