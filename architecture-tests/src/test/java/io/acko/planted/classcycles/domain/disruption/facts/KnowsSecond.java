@@ -1,0 +1,3 @@
+package io.acko.planted.classcycles.domain.disruption.facts;
+
+record KnowsSecond(Second second) {}

@@ -1,0 +1,5 @@
+package io.acko.planted.classcycles.domain.disruption.facts;
+
+record Second() {
+  record KnowsFirst(KnowsSecond first) {}
+}
