@@ -258,7 +258,7 @@ public final class DisruptionStateTracker {
     return state.withPodsToRestore(
         state.podsToRestore().stream()
             .filter(pod -> context.topology().forPod(pod).isEmpty())
-            .filter(state.lostNodes()::containsKey)
+            .filter(pod -> state.lostNodes().containsKey(pod))
             .toList());
   }
 
