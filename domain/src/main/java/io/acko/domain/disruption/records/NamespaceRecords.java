@@ -106,7 +106,7 @@ public final class NamespaceRecords {
   public List<String> returnedEmpty() {
     List<Placement> all = history.placements().all();
     return holders.stream()
-        .filter(operatorState.disruption().lostNodes()::containsKey)
+        .filter(pod -> operatorState.disruption().lostNodes().containsKey(pod))
         .filter(pod -> !all.getFirst().stores().contains(pod))
         .toList();
   }
