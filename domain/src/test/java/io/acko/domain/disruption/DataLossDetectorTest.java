@@ -119,7 +119,8 @@ class DataLossDetectorTest {
   void reportAlsoNamesThePodThatHadReturnedEmptyBeforeTheLoss() {
     TestCluster cluster = settled(4, 2);
     replaceWithEmptyPod(cluster, "demo-0-1");
-    assertThat(loss(cluster.joined("A1").reporting(MINIMUM, "4").reporting(MIGRATIONS, "7"))).isEmpty();
+    assertThat(loss(cluster.joined("A1").reporting(MINIMUM, "4").reporting(MIGRATIONS, "7")))
+        .isEmpty();
 
     loseVolume(cluster.without("demo-0-2"), "demo-0-2");
 
