@@ -172,7 +172,7 @@ class NewStorageTest {
     PossibleDataLoss loss = cluster.operatorState().possibleDataLoss().orElseThrow();
     assertThat(loss.kind()).isEqualTo(PossibleDataLoss.Kind.STORAGE_LOST);
     assertThat(loss.namespaces()).containsExactly("other");
-    assertThat(loss.pods()).isEqualTo(pods("3"));
+    assertThat(loss.pods()).isEqualTo(pods("2 3"));
   }
 
   @Test
