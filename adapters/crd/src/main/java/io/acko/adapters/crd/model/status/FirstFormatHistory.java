@@ -55,7 +55,7 @@ record FirstFormatHistory(
     if (lastStable.isPresent() && lastStable.get().replicas().containsKey(name)) {
       SortedMap<String, Store> earlier = storesIn(lastStable.get(), name);
       if (isRecoveredWithTheOthers(name, lastStable.get())) {
-        earlier.forEach(stores::putIfAbsent);
+        earlier.forEach((pod, store) -> stores.putIfAbsent(pod, store));
       } else {
         stores.putAll(earlier);
         int replicas = lastStable.get().replicas().getOrDefault(name, 1);
