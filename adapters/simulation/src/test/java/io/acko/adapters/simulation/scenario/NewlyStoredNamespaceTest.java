@@ -211,6 +211,34 @@ class NewlyStoredNamespaceTest {
     assertNothingWasOverwritten();
   }
 
+  @Test
+  void laterLossInMemoryDoesNotEndTheReportOfLostVolumes() {
+    begin(Edit.ADD_BESIDE_MEMORY);
+    finish();
+    List<String> lost = List.of("demo-0-1", "demo-0-2");
+    delayed.addAll(lost);
+    lost.forEach(cluster::deletePod);
+    pass(30);
+    cluster.env().user().pods().stream()
+        .filter(pod -> lost.contains(pod.key().name()))
+        .flatMap(pod -> pod.pvcNames().stream())
+        .forEach(pvc -> cluster.env().user().delete(Kinds.PVC, pvc));
+    lost.forEach(cluster::deletePod);
+    delayed.clear();
+    awaitRejoin();
+    assertThat(missing).anyMatch(key -> key.startsWith("test"));
+    assertThat(namespacesInLossReport()).contains("test");
+
+    cluster.deletePod("demo-0-0");
+    finish();
+
+    assertThat(namespacesInLossReport()).contains("test");
+  }
+
+  private List<String> namespacesInLossReport() {
+    return cluster.status().operatorState().possibleDataLoss().orElseThrow().namespaces();
+  }
+
   private void setCanary(boolean isOn) {
     FieldEdit canary = new FieldEdit("lifecycle.canary", JsonValue.of(isOn));
     cluster.edit(spec -> spec.override(canary.applyTo(spec.build())));
