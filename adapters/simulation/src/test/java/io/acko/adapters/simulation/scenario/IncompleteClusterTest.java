@@ -469,6 +469,20 @@ class IncompleteClusterTest {
     assertRecoversUnharmed();
   }
 
+  /** The second pod is connected to no other server, but it would connect to the removed pod. */
+  @Test
+  void removedPodReturnsIfOneOfTheLastTwoServersIsCutOff() {
+    start(3);
+    cluster.edit(spec -> spec.size(2));
+    cluster.await(() -> servers().size() == 2).advance(Duration.ofSeconds(10));
+    assertThat(servers()).anyMatch(Server::hasMigrationsLeft);
+
+    cluster.isolatePod(FIRST, A_WHILE.multipliedBy(2)).advance(A_WHILE);
+
+    assertThat(serving()).isEqualTo(2);
+    assertRecoversUnharmed();
+  }
+
   @Test
   void oracleFindsAMinimumThatIsTooLow() {
     cluster.expectViolations("PartialUpdateOracle");
