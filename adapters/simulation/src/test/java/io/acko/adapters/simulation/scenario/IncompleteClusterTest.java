@@ -483,6 +483,37 @@ class IncompleteClusterTest {
     assertRecoversUnharmed();
   }
 
+  /** The removed pod has rejoined the first pod before the emptied pod starts. */
+  @Test
+  void emptiedDiskDuringAScaleDownCausesNoReportOfOverwrittenRecords() {
+    start(3);
+    cluster.edit(spec -> spec.size(2));
+    cluster.await(() -> servers().size() == 2).advance(Duration.ofSeconds(5));
+    delayed.add(SECOND);
+    cluster.deletePod(SECOND).await(() -> servers().size() == 1);
+
+    emptyDisk(SECOND);
+    cluster.advance(A_WHILE);
+
+    assertRecoversUnharmed();
+  }
+
+  /** The minimum keeps the servers from forming a cluster until the removed pod is back. */
+  @Test
+  void removedPodThatReturnsAfterTwoLostVolumesCausesNoReportOfOverwrittenRecords() {
+    cluster.spec().replicationFactor(3);
+    start(5);
+    cluster.edit(spec -> spec.size(4));
+    cluster.await(() -> servers().size() == 4).advance(Duration.ofSeconds(2));
+
+    replaceWithPvc(THIRD);
+    cluster.advance(Duration.ofSeconds(30));
+    replaceWithPvc(SECOND);
+    cluster.advance(A_WHILE);
+
+    assertRecoversUnharmed();
+  }
+
   @Test
   void oracleFindsAMinimumThatIsTooLow() {
     cluster.expectViolations("PartialUpdateOracle");
