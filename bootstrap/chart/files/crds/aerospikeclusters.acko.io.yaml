@@ -6457,6 +6457,10 @@ spec:
                                       type: "string"
                                     description: "UIDs of the pod's PVCs, by PVC name."
                                     type: "object"
+                                  rejoined:
+                                    description: "ID of a later server container that\
+                                      \ has been seen in a cluster."
+                                    type: "string"
                                 type: "object"
                               description: "Where each pod keeps the namespace, by\
                                 \ pod name."

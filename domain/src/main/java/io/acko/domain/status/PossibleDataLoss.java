@@ -3,6 +3,7 @@ package io.acko.domain.status;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A warning that some records may have been lost. With two replicas, for example, it is raised when
@@ -36,5 +37,15 @@ public record PossibleDataLoss(
   public PossibleDataLoss {
     namespaces = List.copyOf(namespaces);
     pods = List.copyOf(pods);
+  }
+
+  /** Returns this loss with the namespaces and pods of another one added. */
+  public PossibleDataLoss and(PossibleDataLoss other) {
+    return new PossibleDataLoss(
+        union(namespaces, other.namespaces), union(pods, other.pods), time, kind);
+  }
+
+  private static List<String> union(List<String> one, List<String> other) {
+    return Stream.concat(one.stream(), other.stream()).distinct().sorted().toList();
   }
 }

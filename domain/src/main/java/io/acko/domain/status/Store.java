@@ -17,11 +17,22 @@ import java.util.SortedMap;
  *     operator rejects an edit that keeps only some of them
  * @param emptied whether the records are known to be gone although the PVCs and the configuration
  *     are unchanged. That is so after a refill, or if the pod has started without its data files
+ * @param rejoined the container ID of a later server that the operator has seen in a cluster
  */
 public record Store(
-    RecordedServer server, SortedMap<String, Uid> pvcs, Optional<String> file, boolean emptied) {
+    RecordedServer server,
+    SortedMap<String, Uid> pvcs,
+    Optional<String> file,
+    boolean emptied,
+    Optional<String> rejoined) {
   public Store {
     pvcs = ImmutableSortedMap.copyOf(pvcs);
+  }
+
+  /** Creates a store that no later server has used. */
+  public Store(
+      RecordedServer server, SortedMap<String, Uid> pvcs, Optional<String> file, boolean emptied) {
+    this(server, pvcs, file, emptied, /* rejoined= */ Optional.empty());
   }
 
   /** Returns whether the namespace is known to have a data file on a PVC. */
@@ -30,11 +41,15 @@ public record Store(
   }
 
   public Store withServer(RecordedServer other) {
-    return new Store(other, pvcs, file, emptied);
+    return new Store(other, pvcs, file, emptied, rejoined);
+  }
+
+  public Store withRejoined(Optional<String> container) {
+    return new Store(server, pvcs, file, emptied, container);
   }
 
   /** Records that the store no longer has its records. */
   public Store asEmptied() {
-    return new Store(server, pvcs, file, /* emptied= */ true);
+    return new Store(server, pvcs, file, /* emptied= */ true, rejoined);
   }
 }

@@ -127,6 +127,39 @@ class DataLossDetectorTest {
     assertThat(loss(withoutCluster(cluster))).contains(report(cluster, Kind.STORAGE_LOST, "1 2"));
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void restartedServerThatWasSeenInACompleteClusterHasNotReturnedLate(boolean restartsAgain) {
+    TestCluster cluster = settled(3, 2);
+    loseVolume(cluster.without("demo-0-1"), "demo-0-1");
+    cluster.addPod("demo-0-2", 0, "A1");
+    loss(cluster.joined("A1").reporting(MINIMUM, "2").reporting(MIGRATIONS, "7"));
+    if (restartsAgain) {
+      cluster.pod("demo-0-2").restartContainer();
+    }
+
+    cluster.addPod("demo-0-1", 0, "A2");
+    cluster.joined("A2").reporting(MINIMUM, "2").reporting(MIGRATIONS, "7");
+
+    assertThat(loss(cluster).orElseThrow().kind())
+        .isEqualTo(restartsAgain ? Kind.OVERWRITTEN : Kind.RECENT_WRITES);
+  }
+
+  @Test
+  void laterLossInAnotherNamespaceIsAddedToTheReport() {
+    TestCluster cluster = settled(3, 2).later(Duration.ofSeconds(5));
+    PossibleDataLoss earlier =
+        new PossibleDataLoss(List.of("other"), pods("0"), cluster.now(), Kind.STORAGE_LOST);
+    cluster.operatorState(cluster.operatorState().withPossibleDataLoss(Optional.of(earlier)));
+
+    pods("1 2").forEach(pod -> loseVolume(cluster.without(pod), pod));
+
+    assertThat(loss(withoutCluster(cluster)))
+        .contains(
+            new PossibleDataLoss(
+                List.of("other", "test"), pods("0 1 2"), earlier.time(), Kind.STORAGE_LOST));
+  }
+
   @Test
   void laterIncidentGetsItsOwnTime() {
     TestCluster cluster = crash(settled(3, 2), "1 2", "A1");
@@ -145,7 +178,7 @@ class DataLossDetectorTest {
     assertThat(loss(cluster)).contains(report(cluster, Kind.RECENT_WRITES, "1 2 3"));
 
     cluster.without("demo-0-0").without("demo-0-1").without("demo-0-2").joined("A3");
-    assertThat(loss(cluster)).contains(report(cluster, Kind.OVERWRITTEN, "0 1 2 3"));
+    assertThat(loss(cluster)).contains(report(cluster, Kind.OVERWRITTEN, "0 1 2"));
   }
 
   @Test

@@ -26,19 +26,25 @@ final class PersistentClusters {
 
   /** Returns a cluster whose third pod was removed, while the other two copy its records. */
   static TestCluster scalingDown(boolean wasReady) {
-    TestCluster cluster = stable(3, 2).withSpec(spec(2, 2));
+    return scalingDown(3, wasReady);
+  }
+
+  /** Returns a cluster whose last pod was removed, while the others copy its records. */
+  static TestCluster scalingDown(int size, boolean wasReady) {
+    String last = "demo-0-" + (size - 1);
+    TestCluster cluster = stable(size, 2).withSpec(spec(size - 1, 2));
     Disruption removal =
         new Disruption(
-            DisruptionRequest.scaleDown("demo-0", 3, "demo-0-2").type(),
-            cluster.safety().uids(pods("2")),
+            DisruptionRequest.scaleDown("demo-0", size, last).type(),
+            cluster.safety().uids(List.of(last)),
             wasReady,
             TestCluster.KEY,
             cluster.now(),
             Disruption.Stage.STARTED);
     return cluster
         .operatorState(cluster.operatorState().withJournal(_ -> new Journal(List.of(removal))))
-        .replicas("demo-0", 2)
-        .without("demo-0-2")
+        .replicas("demo-0", size - 1)
+        .without(last)
         .joined("A1")
         .reporting(MIGRATIONS, "7");
   }

@@ -540,15 +540,23 @@ class RecordLocationsTest {
   }
 
   @Test
-  void removedPodStaysAwayWhileItCannotEndTheOutage() {
+  void removedPodReturnsIfOneOfTheLastTwoServersIsCutOff() {
     TestCluster cluster = withoutCluster(scalingDown(true));
-    pods("0 1")
-        .forEach(pod -> cluster.pod(pod).responses().set("statistics/heartbeat_connections", "0"));
+
+    cluster.reporting("statistics/heartbeat_connections", "0").withHistoryUpdated();
+
+    assertThat(cluster.operatorState().disruption().podsToRestore()).isEqualTo(pods("2"));
+  }
+
+  @Test
+  void removedPodStaysAwayWhileItCannotEndTheOutage() {
+    TestCluster cluster = withoutCluster(scalingDown(4, true));
+    cluster.reporting("statistics/heartbeat_connections", "0");
 
     cluster.reconcile();
-    assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(2);
+    assertThat(ScaleUpCalculator.replicas(cluster.observed())).containsExactly(3);
 
-    cluster.withUnappliedSpec(spec(3, 2)).withHistoryUpdated();
+    cluster.withUnappliedSpec(spec(4, 2)).withHistoryUpdated();
     assertThat(cluster.operatorState().journal().scaleDown()).as("after a revert").isEmpty();
   }
 

@@ -66,11 +66,14 @@ public record RequiredMembers(List<String> pods, int count) {
    * connected to no other, but it counts.
    */
   private static List<String> available(ObservedCluster observed, List<String> pods) {
-    List<String> responding =
-        pods.stream().filter(pod -> observed.node(pod).known().isPresent()).toList();
+    List<String> responding = responding(observed, pods);
     return responding.stream()
         .filter(pod -> responding.size() == 1 || isConnected(observed, pod))
         .toList();
+  }
+
+  private static List<String> responding(ObservedCluster observed, List<String> pods) {
+    return pods.stream().filter(pod -> observed.node(pod).known().isPresent()).toList();
   }
 
   /**
@@ -188,7 +191,10 @@ public record RequiredMembers(List<String> pods, int count) {
     List<String> running = available(observed, others);
     boolean isOutage =
         !context.nodes().isEmpty() && FormedCluster.allOf(observed).isEmpty() && !areAmong(running);
-    boolean wouldEndOutage = areAmong(Stream.concat(running.stream(), removed.stream()).toList());
+    // If one of the last two servers is cut off, both look alike. One of them can still connect.
+    Stream<String> mayConnect =
+        running.isEmpty() ? responding(observed, others).stream().limit(1) : running.stream();
+    boolean wouldEndOutage = areAmong(Stream.concat(mayConnect, removed.stream()).toList());
     boolean isReverted = observed.names().pods(context.spec()).containsAll(removed);
     return !areAmong(others) || (isOutage && (wouldEndOutage || isReverted));
   }

@@ -37,6 +37,15 @@ public record StoreInspection(
     return ServerFate.of(observed, operatorState, pod, store.server());
   }
 
+  /** Returns whether an earlier observation has shown the pod's present server in a cluster. */
+  public boolean hasRejoined() {
+    return store.rejoined().isPresent()
+        && observed
+            .pod(pod)
+            .flatMap(one -> one.containers().containerRunId())
+            .equals(store.rejoined());
+  }
+
   StoreState state() {
     if (store.emptied() || (!podRunsUnchanged() && (hasLostPvc() || wasRemovedWhileBroken()))) {
       return StoreState.GONE;

@@ -196,23 +196,23 @@ public final class DataLossDetector {
    */
   private static Optional<PossibleDataLoss> lostStorage(
       SafetyContext context, Optional<PossibleDataLoss> reported, Instant time) {
-    // The history drops the store of a pod that has returned empty, but the report still names it.
-    List<String> named =
-        reported
-            .filter(loss -> loss.kind() == PossibleDataLoss.Kind.STORAGE_LOST)
-            .filter(loss -> loss.time().equals(time) && !isAccepted(context, loss))
-            .map(PossibleDataLoss::pods)
-            .orElse(List.of());
+
     SortedMap<String, List<String>> affected = new TreeMap<>();
     for (NamespaceRecords records : namespacesToKeep(context)) {
       List<String> lost = records.mayBeLost();
       if (records.couldHoldAllCopies(lost)) {
         affected.put(
             records.name(),
-            Stream.of(lost, records.returnedEmpty(), named).flatMap(List::stream).toList());
+            Stream.concat(lost.stream(), records.returnedEmpty().stream()).toList());
       }
     }
-    return lossOf(affected, time, PossibleDataLoss.Kind.STORAGE_LOST);
+    // The history drops the stores of pods that have returned empty, but their loss still counts.
+    Optional<PossibleDataLoss> earlier =
+        reported
+            .filter(loss -> loss.kind() == PossibleDataLoss.Kind.STORAGE_LOST)
+            .filter(loss -> loss.time().equals(time) && !isAccepted(context, loss));
+    return lossOf(affected, time, PossibleDataLoss.Kind.STORAGE_LOST)
+        .map(found -> isAccepted(context, found) ? found : earlier.map(found::and).orElse(found));
   }
 
   /** A hibernation starts only if the user has accepted the loss of what is not stored. */
@@ -268,7 +268,11 @@ public final class DataLossDetector {
   private static List<String> missedBy(FormedCluster cluster, NamespaceRecords records) {
     List<String> intact = records.intact();
     List<String> mayHaveReturnedLate =
-        wasUnguarded(cluster, records) ? records.stopped() : List.of();
+        wasUnguarded(cluster, records)
+            ? records.stopped().stream()
+                .filter(pod -> records.inspect(pod).filter(StoreInspection::hasRejoined).isEmpty())
+                .toList()
+            : List.of();
     return records.holders().stream()
         .filter(
             pod ->

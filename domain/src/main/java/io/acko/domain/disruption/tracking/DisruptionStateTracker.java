@@ -63,6 +63,7 @@ public final class DisruptionStateTracker {
     // 3. Record the present members, and forget what finished migrations have settled.
     Optional<String> stableKey = DisruptionGuard.stableKey(facts);
     facts = stableKey.isPresent() ? whileStable(facts, stableKey.get()) : whileUnstable(facts);
+    facts = inEachNamespace(facts, StoreTracker::withRejoinedServers);
     facts = inEachNamespace(facts, StoreTracker::withStopEvidence);
 
     // 4. Drop what has expired.

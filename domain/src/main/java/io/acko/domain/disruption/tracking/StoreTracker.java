@@ -1,6 +1,7 @@
 package io.acko.domain.disruption.tracking;
 
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.records.FormedCluster;
 import io.acko.domain.disruption.records.NamespaceRecords;
 import io.acko.domain.disruption.records.PodStorage;
 import io.acko.domain.disruption.records.ServerFate;
@@ -87,6 +88,27 @@ final class StoreTracker {
         .filter(refill -> refill.hasEmptied() && refill.plan().namespaces().contains(namespace))
         .filter(refill -> !known.equals(Optional.of(refill.previous())))
         .map(Refill::pod);
+  }
+
+  /**
+   * Records the restarted servers that are members of a cluster. {@link DataLossDetector} has then
+   * judged their return, and a pod that joins later does not call that into question again.
+   */
+  static NamespaceHistory withRejoinedServers(SafetyContext facts, NamespaceRecords records) {
+    List<String> members =
+        FormedCluster.allOf(facts.observed()).stream()
+            .filter(FormedCluster::isFullyObserved)
+            .flatMap(cluster -> cluster.pods().stream())
+            .filter(records.stopped()::contains)
+            .toList();
+    return records
+        .history()
+        .withEachStore(
+            (pod, store) ->
+                members.contains(pod)
+                    ? store.withRejoined(
+                        facts.pod(pod).flatMap(one -> one.containers().containerRunId()))
+                    : store);
   }
 
   /** Records how each server has stopped, or where it runs, while its pod still shows that. */

@@ -245,7 +245,8 @@ final class RandomStatusGenerator {
             new Uid(text()), maybe(this::text), random.nextBoolean(), maybe(this::text)),
         uids(),
         maybe(() -> random.nextBoolean() ? "" : text()),
-        random.nextBoolean());
+        random.nextBoolean(),
+        maybe(this::text));
   }
 
   private Disruption pendingDisruption() {

@@ -41,7 +41,9 @@ record NamespaceHistoryStatus(
               "First data file on a PVC, or none. Absent if the pod's configuration is unknown.")
           Optional<String> file,
       @JsonPropertyDescription("True if the pod has since started without these records.")
-          Optional<Boolean> emptied) {
+          Optional<Boolean> emptied,
+      @JsonPropertyDescription("ID of a later server container that has been seen in a cluster.")
+          Optional<String> rejoined) {
 
     /** An empty text would be left out of the status. */
     private static final String NO_FILE = "none";
@@ -55,7 +57,8 @@ record NamespaceHistoryStatus(
           onlyIfTrue(server.failed()),
           mapValues(store.pvcs(), Uid::text),
           store.file().map(path -> path.isEmpty() ? NO_FILE : path),
-          onlyIfTrue(store.emptied()));
+          onlyIfTrue(store.emptied()),
+          store.rejoined());
     }
 
     private static Optional<Boolean> onlyIfTrue(boolean value) {
@@ -67,7 +70,8 @@ record NamespaceHistoryStatus(
           new RecordedServer(new Uid(podUID), container, failed.orElse(false), node),
           mapValues(pvcs, Uid::new),
           file.map(path -> path.equals(NO_FILE) ? "" : path),
-          emptied.orElse(false));
+          emptied.orElse(false),
+          rejoined);
     }
   }
 
