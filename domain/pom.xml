@@ -116,6 +116,7 @@
                 <class>io.acko.domain.observation.PodAdmission*</class>
                 <class>io.acko.domain.placement.*</class>
                 <class>io.acko.domain.policy.preflight.SuccessorCheck*</class>
+                <class>io.acko.domain.policy.resources.EarlierConfigurationFiles*</class>
                 <class>io.acko.domain.policy.resources.RepairPolicy*</class>
                 <class>io.acko.domain.reconcile.OutcomeEvaluator*</class>
               </targetClasses>
@@ -124,6 +125,7 @@
                 <test>io.acko.domain.disruption.DataLossDetectorTest</test>
                 <test>io.acko.domain.disruption.DataLossOverrideTest</test>
                 <test>io.acko.domain.disruption.DeferredFactorsTest</test>
+                <test>io.acko.domain.disruption.EarlierConfigurationsTest</test>
                 <test>io.acko.domain.disruption.EffectTest</test>
                 <test>io.acko.domain.disruption.LoweredFactorsTest</test>
                 <test>io.acko.domain.disruption.LostHistoryTest</test>

@@ -457,6 +457,19 @@ public enum PersistedKey {
       Writer.OPERATOR,
       "The configuration hash, followed by the digest of aerospike.conf. With it, the init "
           + "container reports which configuration it copied, and notices a manual edit."),
+  EARLIER_CONFIGURATIONS(
+      Kind.CONFIG_MAP_KEY,
+      "earlier-configurations",
+      "a rack's ConfigMap",
+      Writer.OPERATOR,
+      "The pods whose records are in storage that aerospike.conf no longer uses, each with the "
+          + "hash of its earlier configuration. A pod marked keep starts with that configuration."),
+  EARLIER_CONFIGURATION(
+      Kind.CONFIG_MAP_KEY,
+      "earlier-configuration.HASH",
+      "a rack's ConfigMap",
+      Writer.OPERATOR,
+      "The aerospike.conf of the pods that earlier-configurations lists with this hash."),
   KUBERNETES_NAMESPACE(
       Kind.CONFIG_MAP_KEY,
       "kubernetes-namespace",
@@ -583,6 +596,13 @@ public enum PersistedKey {
       Writer.SERVER_CONTAINER,
       "Shows that the container has just ended to report a missing data file. The next run "
           + "removes it, and waits for the other pods instead of ending again."),
+  UNFILLED(
+      Kind.POD_FILE,
+      "/etc/aerospike/unfilled",
+      "a pod",
+      Writer.SERVER_CONTAINER,
+      "Shows that the server has started without its records, and has not received them yet. "
+          + "Until then, it does not make up min-cluster-size."),
   CONF_USED(
       Kind.POD_FILE,
       "/etc/aerospike/aerospike.conf.used",

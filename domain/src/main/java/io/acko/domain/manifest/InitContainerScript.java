@@ -13,27 +13,20 @@ final class InitContainerScript {
   static final String TEXT =
       ShellScript.load(InitContainerScript.class, PersistedKey.INIT_SCRIPT.key())
           .render(
-              Map.of(
-                  "POD_ADDRESSES_KEY",
-                  StartupFiles.POD_ADDRESSES,
-                  "NODE_ADDRESSES_KEY",
-                  StartupFiles.NODE_ADDRESSES,
-                  "TIMEOUT_SECONDS",
-                  StartupFiles.OPERATOR_TIMEOUT.toSeconds(),
-                  "ADMIN_PORT_VARIABLE",
-                  AdminPort.VARIABLE,
-                  "NAMESPACE_KEY",
-                  StartupFiles.KUBERNETES_NAMESPACE,
-                  "MEMBERS_KEY",
-                  StartupFiles.MEMBERS,
-                  "REQUIRED_KEY",
-                  StartupFiles.REQUIRED_MEMBERS,
-                  "HAVE_DATA_KEY",
-                  StartupFiles.MEMBERS_HAVE_DATA,
-                  "HASH_KEY",
-                  ConfigHash.KEY,
-                  "NODE_ID_FORMAT",
-                  AerospikeNodeId.FORMAT));
+              Map.ofEntries(
+                  Map.entry("POD_ADDRESSES_KEY", StartupFiles.POD_ADDRESSES),
+                  Map.entry("NODE_ADDRESSES_KEY", StartupFiles.NODE_ADDRESSES),
+                  Map.entry("TIMEOUT_SECONDS", StartupFiles.OPERATOR_TIMEOUT.toSeconds()),
+                  Map.entry("ADMIN_PORT_VARIABLE", AdminPort.VARIABLE),
+                  Map.entry("NAMESPACE_KEY", StartupFiles.KUBERNETES_NAMESPACE),
+                  Map.entry("MEMBERS_KEY", StartupFiles.MEMBERS),
+                  Map.entry("REQUIRED_KEY", StartupFiles.REQUIRED_MEMBERS),
+                  Map.entry("HAVE_DATA_KEY", StartupFiles.MEMBERS_HAVE_DATA),
+                  Map.entry("HASH_KEY", ConfigHash.KEY),
+                  Map.entry("EARLIER_KEY", StartupFiles.EARLIER_CONFIGURATIONS),
+                  Map.entry("EARLIER_FILE_PREFIX", StartupFiles.earlierConfiguration("")),
+                  Map.entry("KEEP", StartupFiles.KEEP),
+                  Map.entry("NODE_ID_FORMAT", AerospikeNodeId.FORMAT)));
 
   private InitContainerScript() {}
 }

@@ -25,6 +25,8 @@ import java.util.Map;
  *       hold} for each other Aerospike node. Otherwise it ends at once.
  *   <li>{@code hold HOST N} and {@code slow-down HOST} send a request to another Aerospike node: to
  *       hold migrations until the cluster has N nodes again, or to return to the normal speed.
+ *   <li>{@code await-fill [MINIMUM]} runs beside a server that has started without its records.
+ *       When the migrations have filled that server, it ends the raised {@code min-cluster-size}.
  * </ul>
  */
 public final class MigrationAgent {
@@ -65,6 +67,15 @@ public final class MigrationAgent {
    */
   static final String STATE_FILE = PersistedKey.MIGRATION_AGENT_STATE.key();
 
+  /** Exists from a start without the pod's records until the migrations have filled the pod. */
+  static final String UNFILLED_FILE = PersistedKey.UNFILLED.key();
+
+  private static final String AWAIT_FILL_FUNCTION =
+      ShellScript.load(MigrationAgent.class, "await-fill.sh")
+          .render(
+              Map.of("UNFILLED_FILE", UNFILLED_FILE, "MINIMUM_KEY", StartupFiles.MIN_CLUSTER_SIZE))
+          .stripTrailing();
+
   // The kubelet rewrites "$$" and "$(NAME)" in a variable, so the script must contain neither.
   public static final String SCRIPT =
       ShellScript.load(MigrationAgent.class, "migration-agent.sh")
@@ -77,6 +88,7 @@ public final class MigrationAgent {
                   Map.entry("ANNOTATION_FILE", DIRECTORY + "/" + FILE),
                   Map.entry("CONFIG_MAP_KEY", StartupFiles.MIGRATION_HOLD),
                   Map.entry("INFO_FUNCTION", ShellScript.INFO_FUNCTION),
+                  Map.entry("AWAIT_FILL_FUNCTION", AWAIT_FILL_FUNCTION),
                   Map.entry("HOLD_BASE", MigrationRequest.HOLD_BASE),
                   Map.entry("LAST_VALUE", MigrationRequest.LAST_VALUE),
                   Map.entry("RETRY_SECONDS", HOOK_RETRY.toMillis() / 1_000.0),

@@ -28,6 +28,7 @@ final class ServerStartScript {
               Map.ofEntries(
                   Map.entry("AGENT_VARIABLE", MigrationAgent.VARIABLE),
                   Map.entry("AGENT_STATE_FILE", MigrationAgent.STATE_FILE),
+                  Map.entry("UNFILLED_FILE", MigrationAgent.UNFILLED_FILE),
                   Map.entry("JOINED_FILE", ServerProbes.JOINED_FILE),
                   Map.entry("MINIMUM_KEY", StartupFiles.MIN_CLUSTER_SIZE),
                   Map.entry("MEMBERS_KEY", StartupFiles.MEMBERS),

@@ -372,6 +372,14 @@ public record ObservedPod(
     return hash.substring(hash.lastIndexOf(ConfigHash.AND) + 1);
   }
 
+  /**
+   * Returns whether the server container has run in this pod. Until then, {@link #runningHash} may
+   * only name the pod template's configuration, and not the one that the init container copies.
+   */
+  public boolean hasRunServer() {
+    return server() != ServerContainerState.ABSENT && containers.containerRunId().isPresent();
+  }
+
   /** Returns the endpoint for info commands; absent unless the server has started. */
   public Optional<AerospikeEndpoint> node() {
     return endpoint().filter(_ -> isServerStarted());

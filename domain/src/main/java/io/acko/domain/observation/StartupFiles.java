@@ -61,7 +61,8 @@ public final class StartupFiles {
    * The {@code min-cluster-size} for each start of a server, also in a restarted container. It
    * replaces the value in {@code aerospike.conf}. A pod that is not among the {@link #MEMBERS} uses
    * at least {@link #REQUIRED_MEMBERS} + 1, because its own server adds to the cluster size without
-   * being one of those members.
+   * being one of those members. A member that starts without its data adds 1 too, until it has
+   * received its records.
    */
   public static final String MIN_CLUSTER_SIZE = PersistedKey.MIN_CLUSTER_SIZE.key();
 
@@ -86,7 +87,25 @@ public final class StartupFiles {
   /** The value of {@link #MIGRATION_HOLD} for a hold without a deadline. */
   public static final String UNLIMITED_HOLD = "unlimited";
 
+  /**
+   * One line per pod whose records are in storage that {@code aerospike.conf} no longer uses: its
+   * name, {@link #KEEP} or {@link #REPLACE}, and the {@link ConfigHash#seal} of its {@link
+   * #earlierConfiguration}.
+   */
+  public static final String EARLIER_CONFIGURATIONS = PersistedKey.EARLIER_CONFIGURATIONS.key();
+
+  /** Makes a new pod start with its earlier configuration. */
+  public static final String KEEP = "keep";
+
+  /** Makes a new pod start with {@code aerospike.conf}, although it then lacks its records. */
+  public static final String REPLACE = "replace";
+
   private StartupFiles() {}
+
+  /** Returns the key of the earlier configuration with this hash. */
+  public static String earlierConfiguration(String hash) {
+    return PersistedKey.EARLIER_CONFIGURATION.key() + hash;
+  }
 
   /**
    * Returns an entry that counts pods. The result is empty unless the entry is a single digit from

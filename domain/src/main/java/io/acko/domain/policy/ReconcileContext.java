@@ -10,6 +10,7 @@ import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.tracking.DisruptionProgress;
 import io.acko.domain.disruption.tracking.DisruptionStateTracker;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterResource;
@@ -207,6 +208,22 @@ public record ReconcileContext(
         .<List<WriteStep>>map(
             one -> List.of(new WriteStep.Apply(one, current.map(ObservedObject::uid), version)))
         .orElse(List.of());
+  }
+
+  /**
+   * Returns the step that gives a rack's ConfigMap other data, without applying the spec to it. The
+   * step fails if the ConfigMap has changed since it was observed.
+   */
+  public WriteStep replaceData(ObservedObject configMap, int rack, JsonObject data) {
+    Manifest manifest =
+        Manifest.owned(
+            resource(),
+            configMap.ref(),
+            names().rackLabels(rack),
+            configMap.body().map("metadata").map("annotations").without(Manifest.DIGEST),
+            JsonObject.of("data", data));
+    return new WriteStep.Apply(
+        manifest, Optional.of(configMap.uid()), Optional.of(configMap.version()));
   }
 
   /** Returns the step that deletes an object of this cluster, unless it is gone or terminating. */

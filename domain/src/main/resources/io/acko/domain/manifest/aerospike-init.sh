@@ -87,8 +87,19 @@ if [[ "${POD_NAME:-}" =~ -([0-9]+)-([0-9]+)$ ]]; then
   NODE_ID=$(printf '__NODE_ID_FORMAT__' "${BASH_REMATCH[1]}" "${BASH_REMATCH[2]}")
 fi
 
-text=$(cat "$source_file")
 seal=$(cat "${source_file%/*}/__HASH_KEY__" || true)
+# While an edit gives the pods other storage, a pod keeps the storage that holds its records.
+# Only the operator's own restart replaces it.
+while read -r name action earlier_seal; do
+  earlier_file=${source_file%/*}/__EARLIER_FILE_PREFIX__${earlier_seal%% *}
+  if [[ $name == "${POD_NAME:-}" && $action == __KEEP__ && -f $earlier_file ]]; then
+    echo "aerospike-init: using the earlier configuration, whose storage holds this pod's records"
+    source_file=$earlier_file
+    seal=$earlier_seal
+  fi
+done <<< "$(cat "${source_file%/*}/__EARLIER_KEY__" 2>/dev/null || true)"
+
+text=$(cat "$source_file")
 hash=${seal%% *}
 # A manually edited file reports its own digest, which matches no spec.
 if [ -n "$seal" ] && digest=$(sha256sum < "$source_file") &&

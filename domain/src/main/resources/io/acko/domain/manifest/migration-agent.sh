@@ -19,7 +19,8 @@
 #   restoring   The server is getting its own settings back.
 # The agent saves what it is about to do, so that it can continue after it was killed.
 #
-# $0 selects the task: agent, leave (when the pod stops), hold HOST N, or slow-down HOST.
+# $0 selects the task: agent, leave (when the pod stops), hold HOST N, slow-down HOST, or
+# await-fill [MINIMUM].
 __INFO_FUNCTION__
 port=$__SERVICE_PORT_VARIABLE__
 limit_name=migrate-max-num-incoming
@@ -93,8 +94,11 @@ request_hold() {
   done
 }
 
+__AWAIT_FILL_FUNCTION__
+
 read_timeout=2
 case $0 in
+  await-fill) await_fill "$1"; exit ;;
   leave) leave; exit 0 ;;
   hold) request_hold "$1" "$2"; exit ;;
   slow-down) connect "$1" "$port" && read_settings && requests_speed && set_limit "$restore"; exit ;;

@@ -38,6 +38,9 @@ elif [ -n "$missing" ] && is_member && ! was_refilled && true > "$reported"; the
   echo "__DATA_MISSING__ $missing" | tee /dev/termination-log
   exit 0
 fi
+# After a restart of the container, a partly filled file is no longer missing.
+unfilled=__UNFILLED_FILE__
+if [ -n "$missing" ]; then true > "$unfilled"; fi
 # The cluster may have recovered without this pod since its init container ran. Its records are then
 # outdated, so it waits for the members like a pod without records.
 if [ -n "$missing" ] || { [ -e /configmap/__MEMBERS_KEY__ ] && ! is_member; }; then
@@ -78,7 +81,7 @@ take_applied_settings 2>/dev/null < __APPLIED_SETTINGS_FILE__
 # Two settings come from the ConfigMap, because they also change while a pod is down. An outdated
 # replication factor would stall the cluster, and min-cluster-size follows the members.
 take_cluster_settings() {
-  local key value section minimum='' current='' required=''
+  local key value section minimum='' current='' required='' members=()
   local -A factors=()
   while read -r key value _; do
     case $key in
@@ -95,6 +98,10 @@ take_cluster_settings() {
     if ! is_member; then
       # A server that lacks the current records counts itself, so it needs one node more.
       if [[ $required == "$current" ]]; then ((minimum += 1)); fi
+    elif [ -e "$unfilled" ]; then
+      # So does a member that has started empty, unless no other member could take its place.
+      mapfile -t members < /configmap/__MEMBERS_KEY__
+      if [[ $required == [1-9] ]] && ((required < ${#members[@]})); then ((raised = ++minimum)); fi
     elif [[ $required == 1 && $current == 2 ]]; then
       # This server has every record, and with only one other node it has given none away.
       minimum=1
@@ -102,6 +109,7 @@ take_cluster_settings() {
   fi
   replace service min-cluster-size "$minimum"
 }
+raised=
 take_cluster_settings 2>/dev/null < /configmap/aerospike.conf
 
 # print_lines SECTION INDENTATION
@@ -208,11 +216,15 @@ rm -f "__AGENT_STATE_FILE__"
   trap 'kill $!; exit' TERM
   until bash -c 'eval "$__AGENT_VARIABLE__"' agent & wait $!; do sleep 1; done
 ) 2>/dev/null &
-agent=$!
+helpers=("$!")
+if [ -e "$unfilled" ]; then
+  bash -c 'eval "$__AGENT_VARIABLE__"' await-fill "$raised" 2>/dev/null &
+  helpers+=("$!")
+fi
 # A trapped signal interrupts wait.
 while kill -0 "$server"; do wait "$server"; done 2>/dev/null
 wait "$server" 2>/dev/null
 code=$?
-kill "$agent" 2>/dev/null
+kill "${helpers[@]}" 2>/dev/null
 wait "$reporter"
 exit "$code"

@@ -7,6 +7,8 @@ import io.acko.domain.aerospike.config.AerospikeNodeId;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.state.storage.EarlierConfigurations;
+import io.acko.domain.state.storage.EarlierConfigurations.Entry;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -227,6 +229,25 @@ class InitContainerScriptTest {
             .formatted(namespace, members, directory.resolve("in-aerospike.conf"));
 
     assertThat(filledIn("original", Map.of("POD_NAME", "demo-0-1"))).isEqualTo("own\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"demo-0-0, true", "demo-0-1, false", "demo-0-2, false"})
+  void podCopiesAndReportsTheEarlierConfigurationOnlyIfThatIsKept(String pod, boolean isKept)
+      throws IOException, InterruptedException {
+    EarlierConfigurations earlier =
+        new EarlierConfigurations(
+            new TreeMap<>(
+                Map.of(
+                    "demo-0-0", new Entry("5eed", "earlier MY_POD_NAME\n", /* isKept= */ true),
+                    "demo-0-1", new Entry("5eed", "earlier MY_POD_NAME\n", /* isKept= */ false))));
+    for (Map.Entry<String, String> file : earlier.data().texts().entrySet()) {
+      Files.writeString(directory.resolve(file.getKey()), file.getValue());
+    }
+
+    assertThat(filledIn("as made\n", Map.of("POD_NAME", pod)))
+        .isEqualTo(isKept ? "earlier demo-0-0\n" : "as made\n");
+    assertThat(directory.resolve("termination-log")).hasContent(isKept ? "5eed" : REQUEST);
   }
 
   @Test

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the script in bash, with shell commands in place of the server. */
@@ -221,6 +222,34 @@ class ServerStartScriptTest {
           "demo-0-1.demo/1\n127.0.0.1/" + heartbeat.getLocalPort());
       assertThat(start("exit 5").waitFor()).isEqualTo(5);
     }
+  }
+
+  @ParameterizedTest(name = "{0} of 3 members are required")
+  @CsvSource({"2, 3", "3, 3"})
+  void memberThatStartsEmptyDoesNotMakeUpTheMinimumUntilItIsFilled(int required, int minimum)
+      throws Exception {
+    Path data = loseDataFile();
+    Path conf = directory.resolve("aerospike.conf");
+    Files.writeString(conf, "service {\n}\n" + Files.readString(conf));
+    Files.writeString(directory.resolve("current.conf"), "");
+    Files.writeString(directory.resolve(StartupFiles.REQUIRED_MEMBERS), String.valueOf(required));
+    Files.writeString(directory.resolve(StartupFiles.MIN_CLUSTER_SIZE), String.valueOf(required));
+    assertThat(start("exit 5").waitFor()).as("reports").isZero();
+    try (ServerSocket heartbeat = new ServerSocket(0)) {
+      Files.writeString(
+          directory.resolve(StartupFiles.MEMBERS),
+          "demo-0-1.demo/1\n" + ("127.0.0.1/" + heartbeat.getLocalPort() + "\n").repeat(2));
+      assertThat(start("exit 5").waitFor()).isEqualTo(5);
+    }
+    assertThat(conf).content().contains("min-cluster-size " + minimum);
+
+    Files.writeString(data, "some records");
+    start("true").waitFor();
+    assertThat(conf).as("after a crash").content().contains("min-cluster-size " + minimum);
+
+    Files.delete(directory.resolve("unfilled"));
+    start("true").waitFor();
+    assertThat(conf).as("filled").content().contains("min-cluster-size " + required);
   }
 
   @Test

@@ -40,6 +40,12 @@ public record ConfBlock(String name, List<String> label, List<ConfItem> items) i
     return settings(key).map(ConfSetting::values).reduce((_, last) -> last);
   }
 
+  /** Returns this block without the items that have this name. */
+  ConfBlock without(String key) {
+    return new ConfBlock(
+        name, label, items.stream().filter(item -> !item.name().equals(key)).toList());
+  }
+
   /** Returns this block with more items at the end. */
   public ConfBlock with(List<? extends ConfItem> more) {
     List<ConfItem> all = new ArrayList<>(items);

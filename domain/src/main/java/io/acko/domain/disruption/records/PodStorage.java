@@ -8,6 +8,8 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.storage.EarlierConfigurations;
+import io.acko.domain.state.storage.EarlierConfigurations.Entry;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.StorageLocation;
 import io.acko.domain.state.storage.SupersededStorage;
@@ -24,11 +26,18 @@ import java.util.stream.Stream;
  * one. If the user then reverts the rename, a pod returns to its old file.
  */
 public record PodStorage(ObservedCluster observed, String pod) {
-  /** Returns the storage with which the pod runs; empty if it is unknown. */
+  /**
+   * Returns the storage with which the pod runs, or which holds its records while its server has
+   * not started. The result is empty if that is unknown.
+   */
   public Optional<List<NamespaceStorage>> running() {
     Optional<ObservedPod> found = observed.pod(pod);
     if (found.isEmpty()) {
       return Optional.empty();
+    }
+    Optional<Entry> earlier = found.filter(one -> !one.hasRunServer()).flatMap(_ -> earlier());
+    if (earlier.isPresent()) {
+      return earlier.flatMap(this::storageIn);
     }
     List<ClusterSpec> specs = List.of(appliedSpec(), observed.spec());
     return specs.stream()
@@ -53,6 +62,17 @@ public record PodStorage(ObservedCluster observed, String pod) {
     return storageIn(observed.spec());
   }
 
+  /** Returns the storage with which the pod would start if it were recreated now. */
+  private List<NamespaceStorage> ofNewPod() {
+    return earlier().filter(Entry::isKept).flatMap(this::storageIn).orElseGet(this::desired);
+  }
+
+  private Optional<Entry> earlier() {
+    return RackTopology.of(observed).statefulSets().stream()
+        .flatMap(set -> EarlierConfigurations.of(observed, set.id()).of(pod).stream())
+        .findFirst();
+  }
+
   /** Returns the storage in the last spec that was rolled out completely. */
   public List<NamespaceStorage> applied() {
     return storageIn(appliedSpec());
@@ -72,10 +92,10 @@ public record PodStorage(ObservedCluster observed, String pod) {
 
   /**
    * Returns whether the pod of this name reads the file when its server starts. A pod whose server
-   * has not started yet may still get the configuration of the spec.
+   * has not started yet may still get the configuration of a new pod.
    */
   Reading<Boolean> readsAtNextStart(String namespace, String file) {
-    boolean specReads = reads(desired(), namespace, file);
+    boolean newPodReads = reads(ofNewPod(), namespace, file);
     Optional<ObservedPod> staying = observed.pod(pod).filter(one -> !one.terminating());
     // No server starts without a namespace, as after a manual edit that has damaged the ConfigMap.
     // Such a pod opens no file, so the spec decides which file its successor reads.
@@ -86,10 +106,10 @@ public record PodStorage(ObservedCluster observed, String pod) {
             .map(all -> reads(all, namespace, file));
     Reading<Boolean> unknown = new Reading.Unknown<>("the storage of the namespace is changing");
     if (podReads.isEmpty()) {
-      return specReads ? new Reading.Known<>(true) : unknown;
+      return newPodReads ? new Reading.Known<>(true) : unknown;
     }
     boolean hasStarted = staying.orElseThrow().server() != ServerContainerState.ABSENT;
-    return hasStarted || podReads.get() == specReads
+    return hasStarted || podReads.get() == newPodReads
         ? new Reading.Known<>(podReads.get())
         : unknown;
   }
@@ -106,12 +126,18 @@ public record PodStorage(ObservedCluster observed, String pod) {
   }
 
   private List<NamespaceStorage> storageIn(ClusterSpec spec) {
-    Rack rack =
-        observed
-            .pod(pod)
-            .map(found -> observed.resource().rack(found.rack()))
-            .orElseGet(() -> RackTopology.of(observed).rackOf(pod));
-    return NamespaceStorage.of(spec, spec.rackOr(rack), observed.names());
+    return NamespaceStorage.of(spec, spec.rackOr(rack()), observed.names());
+  }
+
+  private Optional<List<NamespaceStorage>> storageIn(Entry earlier) {
+    return earlier.storage(observed.spec().storageOf(rack()));
+  }
+
+  private Rack rack() {
+    return observed
+        .pod(pod)
+        .map(found -> observed.resource().rack(found.rack()))
+        .orElseGet(() -> RackTopology.of(observed).rackOf(pod));
   }
 
   private ClusterSpec appliedSpec() {

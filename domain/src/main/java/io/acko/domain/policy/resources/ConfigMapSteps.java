@@ -78,6 +78,7 @@ final class ConfigMapSteps {
               backup.overlaidBy(SupersededStorage.annotations(context.observed(), rack)),
               startupFiles(context.observed(), rack.id(), mark)
                   .overlaidBy(copied.map(ConfigMapSteps::emptiedEntries).orElse(JsonObject.EMPTY))
+                  .overlaidBy(new EarlierConfigurationFiles(context, rack).desired().data())
                   .overlaidBy(refillDue)
                   .overlaidBy(membership.of(rack.id()))
                   .overlaidBy(hold));

@@ -7,7 +7,6 @@ import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.CopiedRack;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.StartupFiles;
-import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
@@ -87,15 +86,6 @@ public final class MinClusterSizePolicy {
     for (String key : MembershipFiles.KEYS) {
       data = data.without(key);
     }
-    Manifest manifest =
-        Manifest.owned(
-            context.resource(),
-            configMap.ref(),
-            context.names().rackLabels(rack),
-            configMap.body().map("metadata").map("annotations").without(Manifest.DIGEST),
-            JsonObject.of("data", data.overlaidBy(entries)));
-    return Optional.of(
-        new WriteStep.Apply(
-            manifest, Optional.of(configMap.uid()), Optional.of(configMap.version())));
+    return Optional.of(context.replaceData(configMap, rack, data.overlaidBy(entries)));
   }
 }

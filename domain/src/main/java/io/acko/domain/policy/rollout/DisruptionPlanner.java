@@ -16,7 +16,9 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.preflight.RestartPreflight;
 import io.acko.domain.policy.preflight.SuccessorCheck;
+import io.acko.domain.state.storage.EarlierConfigurations;
 import io.acko.domain.state.storage.LocalPvcs;
+import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Problem;
@@ -131,10 +133,42 @@ public final class DisruptionPlanner {
       // running on a terminating PVC.
       all.addAll(LocalPvcs.release(context.observed(), request.pods()));
     }
+    all.addAll(0, switchToNewStorage(context, request));
     return new PolicyResult.Apply(
         List.copyOf(all),
         Optional.of(context.operatorState()),
         Optional.of(context.operatorState()));
+  }
+
+  /**
+   * Returns the steps after which the successors of the pods start with the storage of the spec.
+   * The replacement of a lost pod only ends a failure, so that pod keeps its storage.
+   */
+  private static List<WriteStep> switchToNewStorage(
+      ReconcileContext context, DisruptionRequest request) {
+    boolean restarts =
+        switch (request.type()) {
+          case DisruptionType.Restart _, DisruptionType.Repair _ ->
+              !request.type().replacesLostPod();
+          case DisruptionType.ScaleDown _, DisruptionType.Hibernation _ -> false;
+        };
+    if (!restarts) {
+      return List.of();
+    }
+    List<WriteStep> steps = new ArrayList<>();
+    for (RackStatefulSet set : context.topology().statefulSets()) {
+      EarlierConfigurations present = EarlierConfigurations.of(context.observed(), set.id());
+      EarlierConfigurations next = present.replacing(request.pods());
+      context
+          .owned(context.names().configMap(set.id()))
+          .filter(_ -> !next.equals(present))
+          .map(
+              configMap ->
+                  context.replaceData(
+                      configMap, set.id(), configMap.body().map("data").overlaidBy(next.data())))
+          .ifPresent(steps::add);
+    }
+    return steps;
   }
 
   /**

@@ -130,7 +130,7 @@ public record NamespaceStorage(
    * Returns the storage of each namespace in a configuration file. {@code deletedOnRestart} is
    * always false, because the file does not show it.
    */
-  static List<NamespaceStorage> in(ConfFile conf, Storage storage) {
+  public static List<NamespaceStorage> in(ConfFile conf, Storage storage) {
     return conf.blocks("namespace").stream().map(block -> filesOf(block, storage)).toList();
   }
 

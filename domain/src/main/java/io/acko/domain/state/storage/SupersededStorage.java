@@ -77,16 +77,14 @@ public final class SupersededStorage {
     return hasSameMounts ? Optional.of(NamespaceStorage.in(conf, volumes)) : Optional.empty();
   }
 
-  /**
-   * Returns the configuration files in the annotations and the ConfigMap's current file, by hash.
-   */
+  /** Returns the configuration files in the annotations and the data of the ConfigMap, by hash. */
   private static SortedMap<String, String> files(ObservedCluster observed, int rack) {
     JsonObject configMap =
         observed
             .object(observed.names().configMap(rack))
             .map(ObservedObject::body)
             .orElse(JsonObject.EMPTY);
-    SortedMap<String, String> files = new TreeMap<>();
+    SortedMap<String, String> files = EarlierConfigurations.of(observed, rack).files();
     configMap
         .map("metadata")
         .map("annotations")

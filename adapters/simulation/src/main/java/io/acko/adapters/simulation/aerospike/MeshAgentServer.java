@@ -6,6 +6,7 @@ import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /** Connects the migration agent and its preStop hook to a simulated Aerospike server. */
 final class MeshAgentServer implements AgentServer {
@@ -46,6 +47,23 @@ final class MeshAgentServer implements AgentServer {
     if (!agent.isIdle()) {
       schedule(agent);
     }
+  }
+
+  /** Tests a condition once a second while the server runs, and does something once it holds. */
+  void everySecondUntil(BooleanSupplier condition, Runnable then) {
+    mesh.time()
+        .at(
+            mesh.time().now() + POLL_MILLIS,
+            () -> {
+              if (!server.isRunning()) {
+                return;
+              }
+              if (condition.getAsBoolean()) {
+                then.run();
+              } else {
+                everySecondUntil(condition, then);
+              }
+            });
   }
 
   /** Returns the other servers that the pod can reach by their names. */

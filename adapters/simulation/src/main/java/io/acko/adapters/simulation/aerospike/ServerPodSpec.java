@@ -31,8 +31,9 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
    *
    * @param configMap the copy of the ConfigMap that the start script reads
    * @param appliedSettings the pod's file with the settings that the operator has applied
+   * @param isUnfilled whether the pod has started without its records, and still lacks some
    */
-  Optional<String> conf(JsonObject configMap, String appliedSettings) {
+  Optional<String> conf(JsonObject configMap, String appliedSettings, boolean isUnfilled) {
     PodConf scripts = filling();
     JsonObject copied = PodFiles.of(store, pod);
     return copied
@@ -41,7 +42,8 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
         .map(
             text ->
                 hasMigrationAgent()
-                    ? scripts.atStart(text, ConfigHash.in(copied), configMap, appliedSettings)
+                    ? scripts.atStart(
+                        text, ConfigHash.in(copied), configMap, appliedSettings, isUnfilled)
                     : text);
   }
 

@@ -37,10 +37,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Runs a simulated Aerospike server in each pod of the simulated Kubernetes cluster. */
@@ -72,6 +75,9 @@ public final class SimulatedAerospike implements StoreChange.Listener {
    * the run of the container, or empty if the script was killed.
    */
   private final TreeMap<String, String> waiting = new TreeMap<>();
+
+  /** The UIDs of the pods that have started without their records, and still lack some. */
+  private final Set<String> unfilled = new TreeSet<>();
 
   private final List<AgentPod> agentPods = new ArrayList<>();
   private final InProcessAerospikeNodes nodes = new InProcessAerospikeNodes(this::reach);
@@ -233,7 +239,9 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   /** Returns the {@code aerospike.conf} with which the pod's server would start now. */
   public Optional<String> conf(StoredObject pod) {
-    return new ServerPodSpec(store, pod).conf(mountedConfigMap(pod), files.appliedSettings(pod));
+    return new ServerPodSpec(store, pod)
+        .conf(
+            mountedConfigMap(pod), files.appliedSettings(pod), unfilled.contains(pod.uid().text()));
   }
 
   /**
@@ -354,9 +362,13 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private void runStartScript(StoredObject pod) {
     String uid = pod.uid().text();
     JsonObject configMap = mountedConfigMap(pod);
+    boolean lacksData = missingPath(pod).isPresent();
+    if (lacksData) {
+      unfilled.add(uid);
+    }
     boolean waits =
         isMember(pod, configMap)
-            ? configMap.has(StartupFiles.REQUIRED_MEMBERS) && missingPath(pod).isPresent()
+            ? configMap.has(StartupFiles.REQUIRED_MEMBERS) && lacksData
             : hasStartScript(pod);
     if (!waits || reachesMembers(pod, configMap)) {
       waiting.remove(uid);
@@ -401,8 +413,18 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         agentPods.add(new AgentPod(server, pod));
         MeshAgentServer own = new MeshAgentServer(mesh, server);
         own.run(new SimulatedMigrationAgent(own, () -> maxHold(server)));
+        if (unfilled.contains(pod.uid().text())) {
+          awaitFill(pod, own);
+        }
       }
     }
+  }
+
+  private void awaitFill(StoredObject pod, MeshAgentServer server) {
+    Supplier<Optional<Integer>> normalMinimum =
+        () -> StartupFiles.number(mountedConfigMap(pod), StartupFiles.MIN_CLUSTER_SIZE);
+    FillWatch watch = new FillWatch(server, isMember(pod, mountedConfigMap(pod)), normalMinimum);
+    server.everySecondUntil(watch::poll, () -> unfilled.remove(pod.uid().text()));
   }
 
   private void terminate(StoredObject pod) {

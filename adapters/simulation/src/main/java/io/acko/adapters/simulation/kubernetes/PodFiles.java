@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -26,7 +27,31 @@ public final class PodFiles {
     if (!annotated.isEmpty()) {
       return annotated;
     }
-    return inConfigMap(store, pod);
+    return ofNewPod(store, pod);
+  }
+
+  /** Returns the files that the init container of a new pod with this name would copy now. */
+  public static JsonObject ofNewPod(ObjectStore store, StoredObject pod) {
+    return copiedBy(pod.key().name(), inConfigMap(store, pod));
+  }
+
+  /**
+   * Returns the data of a ConfigMap as a pod's init container uses it. If the pod must keep its
+   * earlier configuration, that file and its hash take the place of the present ones.
+   */
+  public static JsonObject copiedBy(String pod, JsonObject data) {
+    String prefix = pod + " " + StartupFiles.KEEP + " ";
+    return data.text(StartupFiles.EARLIER_CONFIGURATIONS).stream()
+        .flatMap(String::lines)
+        .filter(line -> line.startsWith(prefix))
+        .map(line -> line.substring(prefix.length()))
+        .flatMap(
+            seal ->
+                data.text(StartupFiles.earlierConfiguration(seal.split(" ", 2)[0])).stream()
+                    .map(file -> Map.of("aerospike.conf", file, ConfigHash.KEY, seal)))
+        .findFirst()
+        .map(earlier -> data.overlaidBy(JsonObject.ofTexts(earlier)))
+        .orElse(data);
   }
 
   /** Returns the current data of the ConfigMap that the pod mounts; empty if there is none. */

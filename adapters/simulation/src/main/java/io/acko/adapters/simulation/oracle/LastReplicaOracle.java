@@ -195,7 +195,7 @@ public final class LastReplicaOracle implements Oracle, MeshListener {
     DataFiles files = new DataFiles(server, client.namespace());
     return files.areOnLastingPvcs(store)
         && !files.areIgnoredAtStart()
-        && files.areNamedIn(PodFiles.inConfigMap(store, pod));
+        && files.areNamedIn(PodFiles.ofNewPod(store, pod));
   }
 
   /**

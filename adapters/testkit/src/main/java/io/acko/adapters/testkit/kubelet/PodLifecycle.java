@@ -4,6 +4,7 @@ import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.conf.PodConf;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.adapters.simulation.aerospike.conf.StartupError;
+import io.acko.adapters.simulation.kubernetes.PodFiles;
 import io.acko.adapters.testkit.aerospike.ServerLaunchSettings;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ServerProbes;
@@ -167,7 +168,11 @@ final class PodLifecycle {
       return;
     }
     Optional<JsonObject> files =
-        copied.isEmpty() ? conf.files(pod).map(JsonObject::ofTexts) : Optional.of(copied);
+        copied.isEmpty()
+            ? conf.files(pod)
+                .map(JsonObject::ofTexts)
+                .map(data -> PodFiles.copiedBy(pod.getMetadata().getName(), data))
+            : Optional.of(copied);
     if (files.isEmpty()) {
       stage = new ContainerPhase.Creating("ContainerCreating", "no ConfigMap can be mounted");
       return;
@@ -188,7 +193,14 @@ final class PodLifecycle {
         pod,
         server.get(),
         file.map(scripts::filledIn)
-            .map(text -> scripts.atStart(text, ConfigHash.in(copied), configMap, appliedSettings)),
+            .map(
+                text ->
+                    scripts.atStart(
+                        text,
+                        ConfigHash.in(copied),
+                        configMap,
+                        appliedSettings,
+                        /* isUnfilled= */ false)),
         now);
   }
 

@@ -43,14 +43,16 @@ public record PodConf(String pod, String address, String node, String advertised
    * @param hash the hash of the file, as the init container has noted it
    * @param configMap the data of the ConfigMap; empty for a pod that mounts none
    * @param appliedSettings the text of the pod's annotation
+   * @param isUnfilled whether the pod has started without its records, and still lacks some
    */
-  public String atStart(String text, String hash, JsonObject configMap, String appliedSettings) {
+  public String atStart(
+      String text, String hash, JsonObject configMap, String appliedSettings, boolean isUnfilled) {
     ConfEdits edits = new ConfEdits();
     if (appliedSettings.startsWith("file " + hash + "\n")) {
       appliedSettings.lines().skip(1).forEach(line -> addApplied(edits, line.split(" ", 3)));
     }
     if (!configMap.isEmpty()) {
-      addClusterSettings(edits, configMap);
+      addClusterSettings(edits, configMap, isUnfilled);
     }
     return edits.applyTo(text);
   }
@@ -63,7 +65,7 @@ public record PodConf(String pod, String address, String node, String advertised
     edits.replace(words[0], words[1], values);
   }
 
-  private void addClusterSettings(ConfEdits edits, JsonObject configMap) {
+  private void addClusterSettings(ConfEdits edits, JsonObject configMap, boolean isUnfilled) {
     Map<String, String> factors = new TreeMap<>();
     Optional<String> inFile = Optional.empty();
     String namespace = "";
@@ -82,7 +84,7 @@ public record PodConf(String pod, String address, String node, String advertised
     factors.forEach((section, factor) -> edits.replace(section, FACTOR, List.of(factor)));
     Optional<String> calculated =
         StartupFiles.number(configMap, StartupFiles.MIN_CLUSTER_SIZE)
-            .map(size -> String.valueOf(ownMinimum(size, configMap)));
+            .map(size -> String.valueOf(ownMinimum(size, configMap, isUnfilled)));
     edits.replace(
         "service", MINIMUM, (calculated.isPresent() ? calculated : inFile).stream().toList());
   }
@@ -117,18 +119,23 @@ public record PodConf(String pod, String address, String node, String advertised
   /**
    * Returns this pod's {@code min-cluster-size}, which is normally {@code current}, the value in
    * the ConfigMap. The ConfigMap also lists the members (the pods that hold records), and how many
-   * of them are required to run. There are two exceptions:
+   * of them are required to run. There are three exceptions:
    *
    * <ul>
    *   <li>A pod that is not a member counts toward the cluster size but lacks the records. It adds
    *       1 if {@code current} equals the required number.
+   *   <li>An unfilled member adds 1, unless all members are required.
    *   <li>If one member is required and {@code current} is 2, a member has every record and uses 1.
    * </ul>
    */
-  private int ownMinimum(int current, JsonObject configMap) {
+  private int ownMinimum(int current, JsonObject configMap, boolean isUnfilled) {
     int required = StartupFiles.number(configMap, StartupFiles.REQUIRED_MEMBERS).orElse(0);
-    if (!StartupFiles.members(configMap).contains(pod)) {
+    List<String> members = StartupFiles.members(configMap);
+    if (!members.contains(pod)) {
       return required == current ? current + 1 : current;
+    }
+    if (isUnfilled) {
+      return required > 0 && required < members.size() ? current + 1 : current;
     }
     return required == 1 && current == 2 ? 1 : current;
   }

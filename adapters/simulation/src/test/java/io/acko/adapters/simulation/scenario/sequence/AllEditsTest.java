@@ -30,6 +30,8 @@ class AllEditsTest {
   private static final List<String> DANGEROUS =
       List.of(
           "rename the data file, in the middle, .* of the lowest pod, operator runs",
+          "rename the data file, in the middle, (long power loss|replaced machine) of the lowest pod, operator stopped",
+          "replace the rack .*, in the middle, (deletion|replaced machine) of the lowest pod, operator (runs|stopped)",
           "(keep the records in memory|refill all pods), in the middle, long crash loop of the lowest pod, operator runs",
           "lower the factor, just before, short (drain|power loss) of the highest pod, operator runs",
           "raise the eviction threshold .*, after the end, crash of the lowest pod, .*",

@@ -40,6 +40,7 @@ record Edit(
   private static final FieldEdit DYNAMIC = set("enableDynamicConfigUpdate", true);
   private static final FieldEdit TOO_MANY_FILES = set(OPEN_FILES, 2 * MOST_OPEN_FILES);
   private static final FieldEdit LARGER_FILE = set(ENGINE + ".filesize", 2 * GIB);
+  private static final FieldEdit NEW_FILE = set(ENGINE + ".file", "/opt/aerospike/data/new.dat");
   private static final FieldEdit ROOM_FOR_TWO_FILES = set(PVC_SIZE, "4Gi");
   private static final List<FieldEdit> EXTERNAL_ACCESS =
       List.of(
@@ -76,7 +77,7 @@ record Edit(
               .with(Trait.CANNOT_FINISH),
           of("lower the factor", set(FACTOR, 2)).on("4 pods with 3 replicas").after(DYNAMIC),
           of("raise the factor without dynamic updates", set(FACTOR, 3)),
-          of("rename the data file", set(ENGINE + ".file", "/opt/aerospike/data/new.dat")),
+          of("rename the data file", NEW_FILE),
           of("enlarge the data file and its volume", LARGER_FILE, set(PVC_SIZE, "4Gi"))
               .with(Trait.REVERT_MAY_BE_REFUSED),
           of(
@@ -107,7 +108,15 @@ record Edit(
           of("remove a namespace", namespaces(StoredAccounts.NAMESPACE))
               .after(namespaces(StoredAccounts.NAMESPACE, OTHER_NAMESPACE), ROOM_FOR_TWO_FILES)
               .with(Trait.NEEDS_CONSENT),
-          of("raise the factor from 1", set(FACTOR, 2)).on("3 pods with 1 replica"));
+          of("raise the factor from 1", set(FACTOR, 2)).on("3 pods with 1 replica"),
+          of(
+                  "replace the rack to shrink the volumes",
+                  set("rackConfig.racks[0].id", 2),
+                  NEW_FILE,
+                  set(ENGINE + ".filesize", GIB),
+                  set(PVC_SIZE, "2Gi"))
+              .after(set("rackConfig.racks[0].id", 1), LARGER_FILE, set(PVC_SIZE, "4Gi"))
+              .with(Trait.REMOVES_POD, Trait.REVERT_MAY_BE_REFUSED));
 
   /** What an edit needs or does, apart from the change of the spec. */
   enum Trait {

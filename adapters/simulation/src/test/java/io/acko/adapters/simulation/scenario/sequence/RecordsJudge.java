@@ -25,8 +25,7 @@ import java.util.function.Consumer;
  * <ul>
  *   <li>Faults erase every volume that has a copy of the record, apart from a partly filled volume
  *       that the cluster has recovered without.
- *   <li>A fault recreates a pod while an edit of the data files is pending, or stops a server that
- *       keeps its records in memory. That counts as an erased volume.
+ *   <li>A fault stops a server that keeps its records in memory. That counts as an erased volume.
  *   <li>The network splits a cluster that is so small that both sides reach the minimum. The
  *       operator can report this only if it runs during the split.
  *   <li>While the operator is stopped, a pod joins or returns, or at most half of the pods serve.
@@ -171,9 +170,10 @@ final class RecordsJudge implements MeshListener {
   public void started(Server server) {
     changedWithoutOperator |= !cluster.operatorRuns();
     int pod = ClusterUnderTest.podOf(server);
-    boolean byFault = removedByFault.remove(pod);
+    removedByFault.remove(pod);
     if (cluster.hasMovedToOtherFiles(pod)) {
-      judgeLostStorage(pod, "were left in a file that the pod " + pod + " no longer uses", byFault);
+      judgeLostStorage(
+          pod, "were left in a file that the pod " + pod + " no longer uses", /* byFault= */ false);
     }
     judgeRemovedNamespaces(server);
   }

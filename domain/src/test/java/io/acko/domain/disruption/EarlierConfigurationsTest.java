@@ -1,0 +1,207 @@
+package io.acko.domain.disruption;
+
+import static io.acko.domain.disruption.PersistentClusters.MIGRATIONS;
+import static io.acko.domain.disruption.PersistentClusters.edited;
+import static io.acko.domain.disruption.PersistentClusters.records;
+import static io.acko.domain.disruption.PersistentClusters.spec;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.records.PodStorage;
+import io.acko.domain.disruption.records.StoreState;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.resources.ConfigMapPolicy;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.storage.EarlierConfigurations;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests with which storage a recreated pod starts while an edit replaces the data file. */
+class EarlierConfigurationsTest {
+  private static final String FIRST = "demo-0-2";
+  private static final String LAST = "demo-0-0";
+  private static final String KEPT = "test.dat";
+  private static final Map<String, String> ALL_KEPT =
+      Map.of(LAST, KEPT, "demo-0-1", KEPT, FIRST, KEPT);
+  private static final Map<String, String> ALL_BUT_FIRST = Map.of(LAST, KEPT, "demo-0-1", KEPT);
+  private static final int MOST_RECONCILES = 10;
+
+  private final TestCluster cluster = PersistentClusters.stable(3, 2);
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          true  | type: device, file: /opt/aerospike/data/new.dat, filesize: 4G
+          true  | type: device, file: /opt/aerospike/data/test.dat, filesize: 4G, cold-start-empty: true
+          true  | type: memory, data-size: 4G
+          false | type: device, file: /opt/aerospike/data/test.dat, filesize: 5G
+          false | type: device, file: [/opt/aerospike/data/test.dat, /opt/aerospike/data/b.dat], filesize: 4G
+          """)
+  void podsKeepTheirConfigurationOnlyIfTheSpecWouldNotReadTheirRecords(
+      boolean isKept, String engine) {
+    edit(withEngine(3, engine));
+
+    assertThat(keptFiles()).isEqualTo(isKept ? ALL_KEPT : Map.of());
+  }
+
+  @Test
+  void podThatIsAwayDuringTheEditKeepsItsFileToo() {
+    cluster.without(LAST);
+
+    edit(withFile("new.dat"));
+
+    assertThat(keptFiles()).isEqualTo(ALL_KEPT);
+    assertThat(records(cluster).state(LAST)).isEqualTo(StoreState.BEHIND);
+  }
+
+  @Test
+  void onlyThePodThatTheOperatorRestartsGetsTheNewFile() {
+    edit(withFile("new.dat"));
+
+    List<WriteStep> steps = awaitRestart();
+
+    assertThat(steps.stream().map(step -> step.target().name()))
+        .containsSubsequence("demo-0-config", FIRST);
+    assertThat(keptFiles()).isEqualTo(ALL_BUT_FIRST);
+    cluster.without(FIRST).reconcile();
+    assertThat(keptFiles()).isEqualTo(ALL_BUT_FIRST);
+  }
+
+  @Test
+  void podKeepsItsFileAgainIfItsRestartIsCancelled() {
+    edit(withFile("new.dat"));
+    awaitRestart();
+
+    cluster.without(LAST).joined("A1").reporting(MIGRATIONS, "7");
+    reconcileRepeatedly();
+
+    assertThat(keptFiles()).isEqualTo(ALL_KEPT);
+  }
+
+  @Test
+  void podThatIsDeletedJustBeforeItsRestartKeepsItsFile() {
+    edit(withFile("new.dat"));
+    assertThat(cluster.operatorState().journal().recorded()).isPresent();
+
+    cluster.without(FIRST);
+    reconcileRepeatedly();
+
+    assertThat(keptFiles()).isEqualTo(ALL_KEPT);
+  }
+
+  @Test
+  void recreatedPodHasItsOldFileAlthoughItsTemplateNamesTheNewOne() {
+    restartFirstPod();
+
+    cluster.addPod(LAST, 0, "A2").server(ServerContainerState.ABSENT).unreachable();
+    reconcileRepeatedly();
+
+    assertThat(keptFiles()).isEqualTo(ALL_BUT_FIRST);
+    assertThat(new PodStorage(cluster.observed(), LAST).fileOf("test"))
+        .hasValue("/test.dat on volume data");
+    assertThat(records(cluster).state(LAST)).isEqualTo(StoreState.BEHIND);
+  }
+
+  @Test
+  void afterARevertOnlyTheRestartedPodKeepsItsFile() {
+    restartFirstPod();
+
+    edit(spec(3, 2));
+
+    assertThat(keptFiles()).isEqualTo(Map.of(FIRST, "new.dat"));
+  }
+
+  @Test
+  void afterASecondEditEachPodKeepsItsOwnFile() {
+    restartFirstPod();
+
+    edit(withFile("third.dat"));
+
+    assertThat(keptFiles()).isEqualTo(Map.of(LAST, KEPT, "demo-0-1", KEPT, FIRST, "new.dat"));
+  }
+
+  @Test
+  void addedPodGetsTheNewFileAndIsASeedOfTheOthers() {
+    edit(withEngine(4, "type: device, file: /opt/aerospike/data/new.dat, filesize: 4G"));
+
+    assertThat(keptFiles()).isEqualTo(ALL_KEPT);
+    assertThat(published().of(LAST).orElseThrow().file()).containsOnlyOnce("demo-0-3.");
+  }
+
+  @Test
+  void waitingClusterCostsNoWrite() {
+    restartFirstPod();
+
+    assertThat(new ConfigMapPolicy().evaluate(cluster.context()))
+        .isEqualTo(new PolicyResult.InSync());
+  }
+
+  private void restartFirstPod() {
+    edit(withFile("new.dat"));
+    awaitRestart();
+    cluster.addPod(FIRST, 0, "A1");
+    cluster.joined("A1").reporting(MIGRATIONS, "7");
+    reconcileRepeatedly();
+  }
+
+  private void edit(ClusterSpec desired) {
+    cluster.withUnappliedSpec(desired);
+    reconcileRepeatedly();
+  }
+
+  /** The time stands still, so no restart begins. */
+  private void reconcileRepeatedly() {
+    for (int i = 0; i < 4; i++) {
+      cluster.reconcile();
+    }
+  }
+
+  /** Returns the steps of the reconcile that restarts a pod. */
+  private List<WriteStep> awaitRestart() {
+    for (int i = 0; i < MOST_RECONCILES; i++) {
+      List<WriteStep> steps = cluster.later(Duration.ofSeconds(10)).reconcile().plan().steps();
+      if (steps.stream().anyMatch(WriteStep::removesPod)) {
+        return steps;
+      }
+    }
+    throw new AssertionError("no pod was restarted: " + cluster.status().phaseReason());
+  }
+
+  /** Returns the data file of each pod that would start with an earlier configuration. */
+  private Map<String, String> keptFiles() {
+    Map<String, String> files = new TreeMap<>();
+    published()
+        .pods()
+        .forEach(
+            (pod, entry) -> {
+              if (entry.isKept()) {
+                files.put(pod, entry.file().replaceAll("(?s).*/data/(\\w+\\.dat).*", "$1"));
+              }
+            });
+    return files;
+  }
+
+  private EarlierConfigurations published() {
+    return EarlierConfigurations.of(cluster.observed(), 0);
+  }
+
+  private static ClusterSpec withFile(String name) {
+    return withEngine(3, "type: device, file: /opt/aerospike/data/" + name + ", filesize: 4G");
+  }
+
+  private static ClusterSpec withEngine(int size, String engine) {
+    return edited(
+        spec(size, 2),
+        "{aerospikeConfig: {namespaces: [{name: test, replication-factor: 2, storage-engine: {%s}}]}}"
+            .formatted(engine));
+  }
+}
