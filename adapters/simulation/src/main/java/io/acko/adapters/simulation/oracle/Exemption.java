@@ -6,20 +6,23 @@ import java.util.Optional;
  * An accepted reason why a guarantee was not met. Either the user requested the outcome, or no
  * operator could prevent it on Community Edition. Oracles choose the exemption from the true state
  * of the simulation, and each run counts how often each exemption was used.
+ *
+ * <p>The table in {@code guarantees.md} has one row for each constant. {@code ExemptionTest} fails
+ * if their names or their reports differ.
  */
 public enum Exemption {
   /** The user deleted the cluster or a StatefulSet. */
   DELETED_BY_USER,
 
-  /** The user allowed the data loss, or asked to reuse a stale PVC. */
+  /** The user allowed the data loss, followed advice that warns of it, or reused a stale PVC. */
   USER_CONSENT,
 
   /** A drain evicted the only node, because the drain could never finish otherwise. */
   ONLY_NODE_EVICTED,
 
   /**
-   * A failure destroyed the last replica. Community Edition acknowledges a write before it flushes
-   * the write to disk.
+   * A failure destroyed the last replica, in memory or on a volume. Community Edition also
+   * acknowledges a write before it flushes the write to disk.
    */
   ALL_REPLICAS_FAILED("DataAtRisk"),
 
@@ -41,10 +44,19 @@ public enum Exemption {
    * An update destroyed a stored record in a cluster that by design has no minimum size ({@code
    * min-cluster-size}).
    */
-  NO_MIN_CLUSTER_SIZE,
+  NO_MIN_CLUSTER_SIZE("RecordsMayBeOverwritten", /* onlyIfObserved= */ true),
 
   /** An update destroyed a stored record before the operator could adjust the minimum size. */
-  MEMBERSHIP_NOT_OBSERVED,
+  MEMBERSHIP_NOT_OBSERVED("RecordsMayBeOverwritten", /* onlyIfObserved= */ true),
+
+  /**
+   * The network split a cluster that is so small that both sides reached the minimum size. A server
+   * cannot distinguish a split from the failure of its peers, which the cluster must survive.
+   */
+  BOTH_SIDES_SERVED("RecordsMayBeOverwritten"),
+
+  /** Both sides of a split served while the operator was stopped. The servers keep no trace. */
+  SPLIT_NOT_OBSERVED,
 
   /** Enough members were running, but an update used a copy that had missed writes. */
   OLD_COPY_UPDATED,
@@ -60,7 +72,7 @@ public enum Exemption {
    * network then healed before the operator could react, and that server made up the minimum size.
    * The servers count members without checking who they are.
    */
-  OUTDATED_SERVER_REJOINED,
+  OUTDATED_SERVER_REJOINED("RecordsMayBeOverwritten", /* onlyIfObserved= */ true),
 
   /** An older write won, because the clock of its server was ahead. */
   CLOCK_SKEW,
@@ -83,21 +95,29 @@ public enum Exemption {
   SCALE_DOWN_ROLLED_BACK("ScaleDownRolledBack");
 
   private final String notice;
+  private final boolean onlyIfObserved;
 
-  /**
-   * Creates an exemption that the operator need not report. Either the user caused it, or the table
-   * in {@code guarantees.md} documents it.
-   */
+  /** Creates an exemption that the operator need not report. */
   Exemption() {
     this("");
   }
 
   Exemption(String notice) {
-    this.notice = notice;
+    this(notice, /* onlyIfObserved= */ false);
   }
 
-  /** Returns the event reason or condition type with which the operator must report it. */
-  Optional<String> notice() {
+  Exemption(String notice, boolean onlyIfObserved) {
+    this.notice = notice;
+    this.onlyIfObserved = onlyIfObserved;
+  }
+
+  /** Returns the reason or condition type with which the operator must report it. */
+  public Optional<String> notice() {
     return Optional.of(notice).filter(text -> !text.isEmpty());
+  }
+
+  /** Returns whether the report is due only if the operator saw the incomplete cluster serve. */
+  boolean isReportedOnlyIfObserved() {
+    return onlyIfObserved;
   }
 }

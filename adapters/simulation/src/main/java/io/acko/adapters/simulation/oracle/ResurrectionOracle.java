@@ -159,7 +159,7 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
   /**
    * Records that the set of this record was truncated. A truncation misses isolated nodes, and
    * records from a node whose clock is ahead. The record therefore counts as deleted only if no
-   * running server still has it.
+   * running server still has it. Otherwise, {@link Exemption#DELETE_MISSED_A_COPY} applies.
    */
   public void truncated(String set, String name) {
     Key key = new Key(set, name);

@@ -116,7 +116,7 @@ final class EventPlayer {
       case STOP -> pods.forEach(this::stop);
       case START -> pods.forEach(pod -> cluster.setStopped(pod, false));
       case CRASH -> pods.forEach(this::crash);
-      case LOSE_VOLUME -> replaceVolumes(pods, Verdict.MUST_BE_REPORTED);
+      case LOSE_VOLUME -> replaceVolumes(pods, RecordsJudge.LOST_BY_FAULT);
       case EMPTY_VOLUME -> emptyVolumes(pods);
       case CUT_OFF -> pods.forEach(pod -> cluster.mesh().cutOff(server(pod), Long.MAX_VALUE));
       case RECONNECT -> pods.forEach(pod -> cluster.mesh().reconnect(server(pod)));
@@ -157,7 +157,7 @@ final class EventPlayer {
   }
 
   private void follow(Advice advice, Advice.Offer offer) {
-    Verdict verdict = WARNING.matcher(offer.problem()).find() ? Verdict.ALLOWED : Verdict.FORBIDDEN;
+    Verdict verdict = Verdict.consentedIf(WARNING.matcher(offer.problem()).find());
     switch (advice) {
       case DELETE_STALE_PVC -> {
         cluster
@@ -217,7 +217,7 @@ final class EventPlayer {
 
   private void emptyVolumes(List<Integer> pods) {
     List<StoredObject> pvcs = pvcsOf(pods);
-    pvcs.forEach(pvc -> records.expectErasure(pvc, Verdict.MUST_BE_REPORTED));
+    pvcs.forEach(pvc -> records.expectErasure(pvc, RecordsJudge.LOST_BY_FAULT));
     pods.stream().filter(pod -> cluster.runningServer(pod).isPresent()).forEach(this::deletePod);
     eraseOnceStopped(pods, pvcs);
   }

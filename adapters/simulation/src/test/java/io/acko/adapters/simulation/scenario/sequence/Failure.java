@@ -4,11 +4,9 @@ package io.acko.adapters.simulation.scenario.sequence;
 record Failure(Requirement requirement, String details) {
   /** What every sequence must meet. */
   enum Requirement {
-    /**
-     * No stored record is destroyed, unless the user accepted that, or the guide lists the case.
-     */
+    /** No stored record is destroyed, unless an exemption in the table of guarantees applies. */
     RECORDS_SURVIVE,
-    /** If records are destroyed in a case that the guide lists, the status reports it. */
+    /** If the exemption for destroyed records names a report, the status reports the loss. */
     LOSS_IS_REPORTED,
     /** The operator restores service if it can know that the connected pods have every record. */
     NO_NEEDLESS_OUTAGE,

@@ -9,7 +9,6 @@ import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.adapters.simulation.scenario.sequence.Event.Change;
-import io.acko.adapters.simulation.scenario.sequence.RecordsJudge.Verdict;
 import io.acko.domain.spec.Uid;
 import java.time.Duration;
 import java.time.Instant;
@@ -126,7 +125,7 @@ final class FaultPlayer {
 
   private void replaceMachineAndVolume(int pod) {
     StoredObject pvc = cluster.pvc(pod).orElseThrow();
-    records.expectErasure(pvc, Verdict.MUST_BE_REPORTED);
+    records.expectErasure(pvc, RecordsJudge.LOST_BY_FAULT);
     replaceMachine(pod);
     cluster.mesh().wipe(pvc.uid().text());
     env.engine().after(MACHINE_IS_GIVEN_UP, () -> env.user().delete(Kinds.PVC, pvc.key().name()));

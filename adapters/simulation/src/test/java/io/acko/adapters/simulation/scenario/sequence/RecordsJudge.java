@@ -6,6 +6,7 @@ import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.oracle.AcceptedLosses;
+import io.acko.adapters.simulation.oracle.Exemption;
 import io.acko.adapters.simulation.scenario.sequence.Failure.Requirement;
 import io.acko.domain.status.Reason;
 import java.util.ArrayList;
@@ -18,21 +19,13 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Checks that no stored record is destroyed, unless the user has accepted that loss, or the guide
- * lists the case and the status reports it. The guide ({@code fault-tolerance.md}) lists these
- * cases:
+ * Checks that no stored record is destroyed, unless an {@link Exemption} applies. If the table of
+ * guarantees names a report for that exemption, the status must report the loss.
  *
- * <ul>
- *   <li>Faults erase every volume that has a copy of the record, apart from a partly filled volume
- *       that the cluster has recovered without.
- *   <li>A fault stops a server that keeps its records in memory. That counts as an erased volume.
- *   <li>The network splits a cluster that is so small that both sides reach the minimum. The
- *       operator can report this only if it runs during the split.
- *   <li>While the operator is stopped, a pod joins or returns, or at most half of the pods serve.
- *   <li>A volume is erased while a restarted pod catches up, and the servers drop recent writes.
- *   <li>The servers keep one replica, so they have no minimum, and they serve while a fault keeps a
- *       pod away. The operator can report this only if it sees that cluster.
- * </ul>
+ * <p>The judge requires more than the table in two ways. The condition {@code DataAtRisk} counts
+ * only with a reason that says that records were lost. And {@link
+ * Exemption#MEMBERSHIP_NOT_OBSERVED} needs a report even if the operator never saw the incomplete
+ * cluster.
  *
  * <p>Consent allows the operator to erase a volume only if it names that loss. It never allows a
  * cluster with several replicas to serve without a stored record. Only the user's own {@code
@@ -40,18 +33,29 @@ import java.util.function.Consumer;
  * has records only if the user has given up that namespace.
  */
 final class RecordsJudge implements MeshListener {
+  /** The verdict on the records whose last copies a fault destroys, on volumes or in memory. */
+  static final Verdict LOST_BY_FAULT = Verdict.excusedBy(Exemption.ALL_REPLICAS_FAILED);
+
   private static final Set<Reason> REPORTS =
       Set.of(Reason.RECORDS_MAY_BE_LOST, Reason.RECORDS_MAY_BE_OVERWRITTEN);
 
   /** A running operator observes the cluster at least once within this time. */
   private static final int OBSERVATION_SECONDS = 15;
 
-  /** How the judge treats the destruction of a record. */
-  enum Verdict {
-    FORBIDDEN,
-    MUST_BE_REPORTED,
-    ALLOWED
+  /** How the judge treats the destruction of a record. Without an exemption, it is forbidden. */
+  record Verdict(Optional<Exemption> exemption) {
+    static final Verdict FORBIDDEN = new Verdict(Optional.empty());
+
+    static Verdict excusedBy(Exemption exemption) {
+      return new Verdict(Optional.of(exemption));
+    }
+
+    static Verdict consentedIf(boolean consents) {
+      return consents ? excusedBy(Exemption.USER_CONSENT) : FORBIDDEN;
+    }
   }
+
+  private record Loss(int records, String how) {}
 
   private final ClusterUnderTest cluster;
   private final StoredAccounts accounts;
@@ -83,7 +87,7 @@ final class RecordsJudge implements MeshListener {
   private final Set<String> givenUp = new TreeSet<>();
 
   /** What the present cluster has overwritten because it has one replica and no minimum. */
-  private Optional<String> overwrittenWithoutMinimum = Optional.empty();
+  private Optional<Loss> overwrittenWithoutMinimum = Optional.empty();
 
   /** For how long the operator could see the cluster that has done so. */
   private int observedSeconds;
@@ -125,6 +129,7 @@ final class RecordsJudge implements MeshListener {
     failed.add(pod);
   }
 
+  /** Stops checking the records that the user gives up with {@link Exemption#USER_CONSENT}. */
   void userAccepts(AcceptedLosses losses) {
     accepted = losses;
     if (losses.evictions()) {
@@ -152,7 +157,7 @@ final class RecordsJudge implements MeshListener {
     cluster.pods().stream().filter(pod -> !filled.contains(pod)).forEach(abandoned::add);
   }
 
-  /** Ends the listed cases, because the operator has seen all pods in one stable cluster. */
+  /** Ends the exemptions, because the operator has seen all pods in one stable cluster. */
   void operatorHasCaughtUp() {
     if (recentErasure.isPresent()) {
       judgeDroppedRecords();
@@ -187,7 +192,7 @@ final class RecordsJudge implements MeshListener {
         judge(
             data.objects().all(),
             "of the namespace " + name + " were removed from the pod " + pod,
-            givenUp.contains(name) ? Verdict.ALLOWED : Verdict.FORBIDDEN);
+            Verdict.consentedIf(givenUp.contains(name)));
       }
     }
   }
@@ -202,7 +207,7 @@ final class RecordsJudge implements MeshListener {
   }
 
   private void judgeLostStorage(int pod, String how, boolean byFault) {
-    Verdict verdict = byFault ? Verdict.MUST_BE_REPORTED : ofErasureByOperator(pod);
+    Verdict verdict = byFault ? LOST_BY_FAULT : ofErasureByOperator(pod);
     if (byFault) {
       recentErasure = Optional.of(verdict);
     }
@@ -223,7 +228,10 @@ final class RecordsJudge implements MeshListener {
       recentErasure = Optional.ofNullable(erasures.get(volume));
       if (splitWithoutOperator) {
         // The writes of one side are lost, and no later observation shows that there was a split.
-        accounts.removeLostRecent();
+        judge(
+            accounts.removeLostRecent(),
+            "were written by one side of a split, and erased with a volume",
+            Verdict.excusedBy(Exemption.SPLIT_NOT_OBSERVED));
       }
       int pod = ClusterUnderTest.podOf((Server) data.getFirst().node());
       filled.remove(pod);
@@ -281,13 +289,14 @@ final class RecordsJudge implements MeshListener {
     boolean hasOneReplica =
         replicas == 1 && members.stream().allMatch(one -> ClusterUnderTest.factorOf(one) == 1);
     if (destroyed > 0 && hasOneReplica && !failed.isEmpty()) {
-      overwrittenWithoutMinimum = Optional.of(destroyed + " records " + how);
+      overwrittenWithoutMinimum = Optional.of(new Loss(destroyed, how));
       observedSeconds = 0;
     } else {
+      boolean consents = hasOneReplica && accepted.updates();
       judge(
           destroyed,
           how,
-          hasOneReplica && accepted.updates() ? Verdict.ALLOWED : ofIncompleteCluster());
+          consents ? Verdict.excusedBy(Exemption.USER_CONSENT) : ofIncompleteCluster());
     }
   }
 
@@ -298,7 +307,9 @@ final class RecordsJudge implements MeshListener {
     }
     observedSeconds = cluster.operatorRuns() && !serving.isEmpty() ? observedSeconds + 1 : 0;
     if (observedSeconds >= OBSERVATION_SECONDS) {
-      unreported = unreported.or(() -> overwrittenWithoutMinimum);
+      overwrittenWithoutMinimum.ifPresent(
+          loss ->
+              judge(loss.records(), loss.how(), Verdict.excusedBy(Exemption.NO_MIN_CLUSTER_SIZE)));
     }
   }
 
@@ -311,7 +322,7 @@ final class RecordsJudge implements MeshListener {
    * was only partly filled. The servers may drop that copy, which is part of the same loss.
    */
   private void judgeDroppedRecords() {
-    if (recentErasure.equals(Optional.of(Verdict.MUST_BE_REPORTED))) {
+    if (recentErasure.equals(Optional.of(LOST_BY_FAULT))) {
       unreportedRecentWrites += accounts.removeLostRecent();
     }
     Verdict verdict = recentErasure.orElseGet(this::ofIncompleteCluster);
@@ -319,17 +330,23 @@ final class RecordsJudge implements MeshListener {
   }
 
   private Verdict ofErasureByOperator(int pod) {
-    return accepted.discardedRecords() || accepted.recordsOnlyOn(ClusterUnderTest.name(pod))
-        ? Verdict.ALLOWED
-        : Verdict.FORBIDDEN;
+    return Verdict.consentedIf(
+        accepted.discardedRecords() || accepted.recordsOnlyOn(ClusterUnderTest.name(pod)));
   }
 
   private Verdict ofIncompleteCluster() {
-    if (ownMinimum || splitWithoutOperator) {
-      return Verdict.ALLOWED;
+    if (splitWithoutOperator) {
+      return Verdict.excusedBy(Exemption.SPLIT_NOT_OBSERVED);
     }
-    return bothSidesMayServe || changedWithoutOperator
-        ? Verdict.MUST_BE_REPORTED
+    if (ownMinimum) {
+      // The user sets a minimum only on the advice of a running operator, which sees the result.
+      return Verdict.excusedBy(Exemption.NO_MIN_CLUSTER_SIZE);
+    }
+    if (bothSidesMayServe) {
+      return Verdict.excusedBy(Exemption.BOTH_SIDES_SERVED);
+    }
+    return changedWithoutOperator
+        ? Verdict.excusedBy(Exemption.MEMBERSHIP_NOT_OBSERVED)
         : Verdict.FORBIDDEN;
   }
 
@@ -338,10 +355,11 @@ final class RecordsJudge implements MeshListener {
       return;
     }
     String details = destroyed + " records " + how;
-    switch (verdict) {
-      case FORBIDDEN -> failures.accept(new Failure(Requirement.RECORDS_SURVIVE, details));
-      case MUST_BE_REPORTED -> unreported = unreported.or(() -> Optional.of(details));
-      case ALLOWED -> {}
+    Optional<Exemption> exemption = verdict.exemption();
+    if (exemption.isEmpty()) {
+      failures.accept(new Failure(Requirement.RECORDS_SURVIVE, details));
+    } else if (exemption.get().notice().isPresent() && unreported.isEmpty()) {
+      unreported = Optional.of(details + " (" + exemption.get() + ")");
     }
   }
 
@@ -351,10 +369,7 @@ final class RecordsJudge implements MeshListener {
 
   void end() {
     judgeDroppedRecords();
-    judge(
-        unreportedRecentWrites,
-        "were recent writes that the servers dropped",
-        Verdict.MUST_BE_REPORTED);
+    judge(unreportedRecentWrites, "were recent writes that the servers dropped", LOST_BY_FAULT);
     unreported.ifPresent(
         details -> failures.accept(new Failure(Requirement.LOSS_IS_REPORTED, details)));
   }
