@@ -325,7 +325,7 @@ final class RecordsJudge implements MeshListener {
     if (recentErasure.equals(Optional.of(LOST_BY_FAULT))) {
       unreportedRecentWrites += accounts.removeLostRecent();
     }
-    Verdict verdict = recentErasure.orElseGet(this::ofIncompleteCluster);
+    Verdict verdict = recentErasure.orElse(Verdict.FORBIDDEN);
     judge(accounts.removeLost(cluster.dataInUnusedFiles()), "were dropped by the servers", verdict);
   }
 
