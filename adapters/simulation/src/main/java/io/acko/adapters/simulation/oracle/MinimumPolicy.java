@@ -15,20 +15,27 @@ import java.util.TreeSet;
  * The settings that decide whether the operator must protect records with {@code min-cluster-size}.
  * A server refuses clients while its cluster is smaller than that minimum.
  *
- * @param overridden whether the spec sets its own value, or the cluster hibernates or resumes
+ * @param ownMinimum whether the spec sets its own value
+ * @param hibernates whether the cluster hibernates or resumes
  * @param supported whether the cluster has the latest defaults and starts its pods in parallel
  * @param expendable the Aerospike namespaces that are caches. A consent to data loss does not make
  *     a namespace expendable
  * @param replicationFactors the values that the spec sets, by Aerospike namespace
  */
 record MinimumPolicy(
-    boolean overridden,
+    boolean ownMinimum,
+    boolean hibernates,
     boolean supported,
     Set<String> expendable,
     Map<String, Integer> replicationFactors) {
   /** The policy before the cluster exists. */
   static final MinimumPolicy NONE =
-      new MinimumPolicy(/* overridden= */ false, /* supported= */ false, Set.of(), Map.of());
+      new MinimumPolicy(
+          /* ownMinimum= */ false,
+          /* hibernates= */ false,
+          /* supported= */ false,
+          Set.of(),
+          Map.of());
 
   static MinimumPolicy of(StoredObject cluster, Collection<StoredObject> statefulSets) {
     JsonObject spec = ExpectedState.document(cluster);
@@ -42,21 +49,31 @@ record MinimumPolicy(
           .ifPresent(factor -> factors.put(namespace.text("name").orElse(""), factor));
     }
 
-    boolean overridden =
-        config.map("service").get("min-cluster-size").isPresent()
-            || lifecycle.isHibernated()
+    boolean ownMinimum = config.map("service").get("min-cluster-size").isPresent();
+    boolean hibernates =
+        lifecycle.isHibernated()
             || cluster.clusterStatus().operatorState().hibernation().isPresent();
     boolean supported =
         !isOrdered(spec.map("podSpec"))
             && statefulSets.stream()
                 .allMatch(set -> hasLatestDefaults(set) && !isOrdered(set.spec()));
-    return new MinimumPolicy(overridden, supported, expendable, factors);
+    return new MinimumPolicy(ownMinimum, hibernates, supported, expendable, factors);
   }
 
-  /** Returns whether the operator must protect this namespace, provided that it is on PVCs. */
+  /** Returns whether the servers have another minimum than the one that is usually calculated. */
+  boolean overridden() {
+    return ownMinimum || hibernates;
+  }
+
+  /** Returns whether the usual minimum must protect this namespace, provided that it is on PVCs. */
   boolean protects(String namespace) {
+    return !hibernates && hasMinimumFor(namespace);
+  }
+
+  /** Like {@link #protects}, but also true during a hibernation, which has its own minimum. */
+  boolean hasMinimumFor(String namespace) {
     return supported
-        && !overridden
+        && !ownMinimum
         && !expendable.contains(namespace)
         && replicationFactors.getOrDefault(namespace, 2) > 1;
   }
