@@ -58,7 +58,10 @@ public final class WipeOracle implements Oracle, MeshListener {
    */
   private final Set<String> repaired = new TreeSet<>();
 
-  /** The UIDs of the pods that may have accepted writes in isolation. */
+  /**
+   * The UIDs of the pods that may have accepted writes in isolation. A pod is dropped from this set
+   * when it is deleted, unless a fault came too late to cancel the deletion.
+   */
   private final Set<String> isolated = new TreeSet<>();
 
   /** The UIDs of the pods whose loss the user has accepted. */
@@ -118,6 +121,12 @@ public final class WipeOracle implements Oracle, MeshListener {
         && change.isRemoved()
         && acceptsRiskOfRefill(change.by(), change.before())) {
       accepted.add(change.before().uid().text());
+    }
+    if (change.isOfDatabasePod()
+        && change.isRemoved()
+        && !change.before().terminating()
+        && history.exemptionForStop(change.by(), change.before()).isEmpty()) {
+      isolated.remove(change.before().uid().text());
     }
   }
 
