@@ -1,20 +1,33 @@
 package io.acko.bootstrap.blackbox;
 
+import io.acko.adapters.simulation.oracle.Exemption;
+
 /**
  * A cause for which a deleted record may return, because Community Edition keeps no tombstones.
  * Nothing excuses a lost or reverted write.
  */
 enum SoakExemption {
   /** Partitions may have been migrating, and a copy that missed the delete can restore it. */
-  DELETE_DURING_CHANGE,
+  DELETE_DURING_CHANGE(Exemption.DELETE_MISSED_A_COPY),
   /** After the delete, a pod restarted on its PVC under {@code onPlannedRestart: Keep}. */
-  RESTART_WITH_KEEP,
+  RESTART_WITH_KEEP(Exemption.COLD_START),
   /** After the delete, the soak deleted a pod or killed a server, which started on its PVC. */
-  RESTART_AFTER_FAULT,
+  RESTART_AFTER_FAULT(Exemption.COLD_START),
   /** After the delete, a pod was evicted and started on its PVC. */
-  RESTART_AFTER_EVICTION,
+  RESTART_AFTER_EVICTION(Exemption.COLD_START),
   /** After the delete, a pod kept its storage because there were no more nodes than replicas. */
-  TOO_FEW_NODES_TO_REFILL,
+  TOO_FEW_NODES_TO_REFILL(Exemption.COLD_START),
   /** After the delete, a disruption made the operator abandon a refill, and an event said so. */
-  REFILL_ABANDONED
+  REFILL_ABANDONED(Exemption.REFILL_ABANDONED);
+
+  private final Exemption row;
+
+  SoakExemption(Exemption row) {
+    this.row = row;
+  }
+
+  /** Returns the row of the table of guarantees that allows this cause. */
+  Exemption row() {
+    return row;
+  }
 }

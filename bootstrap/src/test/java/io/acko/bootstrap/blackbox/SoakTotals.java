@@ -57,7 +57,8 @@ final class SoakTotals {
     }
     text.append(line("violations", violations.size())).append("Excused returned deletes:\n");
     for (SoakExemption exemption : SoakExemption.values()) {
-      text.append(line(exemption.name(), excused.getOrDefault(exemption, 0)));
+      String count = line(exemption.name(), excused.getOrDefault(exemption, 0));
+      text.append("%s  %s%n".formatted(count.stripTrailing(), exemption.row()));
     }
     return text.toString();
   }
