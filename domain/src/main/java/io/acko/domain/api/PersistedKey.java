@@ -469,7 +469,7 @@ public enum PersistedKey {
       "earlier-configuration.HASH",
       "a rack's ConfigMap",
       Writer.OPERATOR,
-      "The aerospike.conf of the pods that earlier-configurations lists with this hash."),
+      "The aerospike.conf of the pods that earlier-configurations lists with this hash. It differs from the present file only in the storage engines."),
   KUBERNETES_NAMESPACE(
       Kind.CONFIG_MAP_KEY,
       "kubernetes-namespace",
@@ -603,6 +603,13 @@ public enum PersistedKey {
       Writer.SERVER_CONTAINER,
       "Shows that the server has started without its records, and has not received them yet. "
           + "Until then, it does not make up min-cluster-size."),
+  UNFILLED_DATA_FILE(
+      Kind.POD_FILE,
+      ".acko-unfilled",
+      "the directory of a data file",
+      Writer.SERVER_CONTAINER,
+      "The suffix of an empty file beside a data file that is still being filled. It passes that "
+          + "fact on to the next pod."),
   CONF_USED(
       Kind.POD_FILE,
       "/etc/aerospike/aerospike.conf.used",

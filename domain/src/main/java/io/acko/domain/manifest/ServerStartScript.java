@@ -1,5 +1,6 @@
 package io.acko.domain.manifest;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.PodProblem;
@@ -29,6 +30,7 @@ final class ServerStartScript {
                   Map.entry("AGENT_VARIABLE", MigrationAgent.VARIABLE),
                   Map.entry("AGENT_STATE_FILE", MigrationAgent.STATE_FILE),
                   Map.entry("UNFILLED_FILE", MigrationAgent.UNFILLED_FILE),
+                  Map.entry("UNFILLED_SUFFIX", PersistedKey.UNFILLED_DATA_FILE.key()),
                   Map.entry("JOINED_FILE", ServerProbes.JOINED_FILE),
                   Map.entry("MINIMUM_KEY", StartupFiles.MIN_CLUSTER_SIZE),
                   Map.entry("MEMBERS_KEY", StartupFiles.MEMBERS),

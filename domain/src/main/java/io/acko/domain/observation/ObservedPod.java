@@ -377,7 +377,8 @@ public record ObservedPod(
    * only name the pod template's configuration, and not the one that the init container copies.
    */
   public boolean hasRunServer() {
-    return server() != ServerContainerState.ABSENT && containers.containerRunId().isPresent();
+    return containers.containerRunId().isPresent()
+        && (server() != ServerContainerState.ABSENT || containers.reportedMissingData());
   }
 
   /** Returns the endpoint for info commands; absent unless the server has started. */

@@ -19,6 +19,7 @@ find_missing_path() {
     [[ $path == /* && $text == *" $path"$'\n'* ]] || continue
     # If the path cannot be read, the server starts and reports the cause.
     if [[ -d ${path%/*} && ! -x ${path%/*} ]]; then continue; fi
+    if [ -e "$path$unfilled_suffix" ]; then partly_filled=$path; fi
     # The server's header does not begin with a zero byte, but a blank device does.
     if [[ ! -b $path && ! -s $path ]] || { IFS= read -r -d '' -n 1 byte < "$path" && [ -z "$byte" ]; }; then
       missing=$path
@@ -28,7 +29,8 @@ find_missing_path() {
 }
 is_member() { grep -q "^$POD_NAME\." /configmap/__MEMBERS_KEY__ 2>/dev/null; }
 was_refilled() { [ ! -e "$conf.used" ] && grep -qsx __EMPTIED__ /etc/aerospike/.refill; }
-missing=
+unfilled_suffix=__UNFILLED_SUFFIX__
+missing='' partly_filled=''
 find_missing_path 2>/dev/null
 # Only a container that ends can report to the operator. The kubelet restarts it, and that run waits.
 reported=/etc/aerospike/missing-data-reported
@@ -38,9 +40,14 @@ elif [ -n "$missing" ] && is_member && ! was_refilled && true > "$reported"; the
   echo "__DATA_MISSING__ $missing" | tee /dev/termination-log
   exit 0
 fi
-# After a restart of the container, a partly filled file is no longer missing.
+# At the next start, a partly filled file is no longer missing. A marker beside it outlives the pod.
+# A raw device has no place for that marker.
 unfilled=__UNFILLED_FILE__
-if [ -n "$missing" ]; then true > "$unfilled"; fi
+unfilled_path=${missing:-$partly_filled}
+if [ -n "$unfilled_path" ]; then
+  echo "$unfilled_path$unfilled_suffix" > "$unfilled"
+  [ -b "$unfilled_path" ] || true > "$unfilled_path$unfilled_suffix"
+fi 2>/dev/null
 # The cluster may have recovered without this pod since its init container ran. Its records are then
 # outdated, so it waits for the members like a pod without records.
 if [ -n "$missing" ] || { [ -e /configmap/__MEMBERS_KEY__ ] && ! is_member; }; then

@@ -9,12 +9,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.records.PodStorage;
 import io.acko.domain.disruption.records.StoreState;
+import io.acko.domain.observation.ConfigHash;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.resources.ConfigMapPolicy;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.storage.EarlierConfigurations;
+import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +36,7 @@ class EarlierConfigurationsTest {
   private static final Map<String, String> ALL_BUT_FIRST = Map.of(LAST, KEPT, "demo-0-1", KEPT);
   private static final int MOST_RECONCILES = 10;
 
-  private final TestCluster cluster = PersistentClusters.stable(3, 2);
+  private TestCluster cluster = PersistentClusters.stable(3, 2);
 
   @ParameterizedTest
   @CsvSource(
@@ -138,6 +141,97 @@ class EarlierConfigurationsTest {
   }
 
   @Test
+  void keptConfigurationHasTheRestOfTheEditAndIsOutdated() {
+    ClusterSpec desired =
+        edited(withFile("new.dat"), "{aerospikeConfig: {service: {proto-fd-max: 20000}}}");
+
+    edit(desired);
+
+    EarlierConfigurations.Entry entry = published().of(LAST).orElseThrow();
+    assertThat(entry.file()).contains("proto-fd-max 20000").doesNotContain("new.dat");
+    assertThat(entry.hash())
+        .isNotIn(
+            cluster.observed().pod(LAST).orElseThrow().runningHash(),
+            ConfigHash.in(configMap().body().map("data")));
+  }
+
+  @Test
+  void podKeepsNoPathThatItsNewMountsWouldLeadElsewhere() {
+    ClusterSpec moved = withEngine(3, "type: device, file: /moved/new.dat, filesize: 4G");
+    String volume =
+        "{name: data, source: {persistentVolume: {size: 10Gi}}, aerospike: {path: /moved}, cascadeDelete: true}";
+
+    edit(edited(moved, "{storage: {volumes: [" + volume + "]}}"));
+
+    assertThat(configMap().body().text("data", "aerospike.conf").orElseThrow())
+        .contains("/moved/new.dat");
+    assertThat(keptFiles()).isEmpty();
+  }
+
+  @Test
+  void lossOfTheStatusChangesNoEntry() {
+    restartFirstPod();
+
+    cluster.status(ClusterStatus.NONE);
+    reconcileRepeatedly();
+
+    assertThat(keptFiles()).isEqualTo(ALL_BUT_FIRST);
+  }
+
+  @Test
+  void historyTellsTheFileOfAnAbsentPodIfTheConfigMapIsDeleted() {
+    restartFirstPod();
+
+    cluster.without(LAST).withoutObject(configMap().ref());
+    reconcileRepeatedly();
+
+    assertThat(keptFiles()).isEqualTo(ALL_BUT_FIRST);
+  }
+
+  @Test
+  void restartedPodKeepsItsFileAfterAllIfAnotherPodFailsBeforeItStarts() {
+    edit(withFile("new.dat"));
+    awaitRestart();
+    cluster.without(FIRST).joined("A1").reporting(MIGRATIONS, "7").reconcile();
+
+    cluster.without(LAST).joined("A2").reporting(MIGRATIONS, "7");
+    reconcileRepeatedly();
+
+    assertThat(keptFiles()).isEqualTo(ALL_KEPT);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ABSENT, true", "ENDED, false"})
+  void repairSwitchesTheStorageOnlyIfAServerHasFailedOnIt(
+      ServerContainerState state, boolean isKept) {
+    cluster.pod(LAST).server(state).unreachable();
+    PersistentClusters.recovered(cluster, "A1");
+    edit(withFile("new.dat"));
+
+    assertThat(awaitRestart().getLast().target().name()).isEqualTo(LAST);
+
+    assertThat(keptFiles().containsKey(LAST)).isEqualTo(isKept);
+  }
+
+  /** Two empty pods could make up the minimum cluster size together. */
+  @ParameterizedTest
+  @CsvSource({"test.dat, 2", "new.dat, 1"})
+  void podsThatGetNewStorageRestartAlone(String file, int together) {
+    String engine = "{type: device, file: /opt/aerospike/data/" + file + ", filesize: 5G}";
+    cluster = PersistentClusters.stable(3, 3);
+    edit(
+        edited(
+            spec(3, 3),
+            "{rollingUpdateBatchSize: 2, aerospikeConfig: {namespaces: [{name: test, replication-factor: 3, storage-engine: %s}]}}"
+                .formatted(engine)));
+    awaitRestart();
+    cluster.addPod(FIRST, 0, "A1");
+    cluster.joined("A1");
+
+    assertThat(awaitRestart()).filteredOn(WriteStep::removesPod).hasSize(together);
+  }
+
+  @Test
   void waitingClusterCostsNoWrite() {
     restartFirstPod();
 
@@ -188,6 +282,10 @@ class EarlierConfigurationsTest {
               }
             });
     return files;
+  }
+
+  private ObservedObject configMap() {
+    return cluster.observed().object(cluster.observed().names().configMap(0)).orElseThrow();
   }
 
   private EarlierConfigurations published() {

@@ -249,6 +249,11 @@ class ServerStartScriptTest {
 
     Files.delete(directory.resolve("unfilled"));
     start("true").waitFor();
+    assertThat(conf).as("in the next pod").content().contains("min-cluster-size " + minimum);
+
+    Files.delete(Path.of(Files.readString(directory.resolve("unfilled")).strip()));
+    Files.delete(directory.resolve("unfilled"));
+    start("true").waitFor();
     assertThat(conf).as("filled").content().contains("min-cluster-size " + required);
   }
 

@@ -41,7 +41,7 @@ public record ConfBlock(String name, List<String> label, List<ConfItem> items) i
   }
 
   /** Returns this block without the items that have this name. */
-  ConfBlock without(String key) {
+  public ConfBlock without(String key) {
     return new ConfBlock(
         name, label, items.stream().filter(item -> !item.name().equals(key)).toList());
   }

@@ -33,16 +33,6 @@ public record ConfFile(List<ConfItem> items) {
     return new ConfFile(changed(items, List.of(path), change));
   }
 
-  /** Returns a copy of this file that has the mesh seeds of the other file instead of its own. */
-  public ConfFile withSeedsOf(ConfFile other) {
-    String seed = "mesh-seed-address-port";
-    List<ConfSetting> seeds =
-        other.block("network").flatMap(network -> network.block("heartbeat")).stream()
-            .flatMap(heartbeat -> heartbeat.settings(seed))
-            .toList();
-    return change(heartbeat -> heartbeat.without(seed).with(seeds), "network", "heartbeat");
-  }
-
   /**
    * Returns the text in the Go operator's format: one line per setting, indented with one tab per
    * level.

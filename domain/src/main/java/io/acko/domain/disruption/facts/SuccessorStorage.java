@@ -137,7 +137,9 @@ public record SuccessorStorage(SafetyContext context, String pod) {
     if (unavoidable.isPresent()) {
       return Optional.of(new Cause(unavoidable.get(), Optional.empty()));
     }
-    return lossByEdit(old).map(text -> new Cause(NAMESPACE + text, Optional.of(editOf(old))));
+    return lossByEdit(old)
+        .filter(_ -> !storage().isKeptInRepair())
+        .map(text -> new Cause(NAMESPACE + text, Optional.of(editOf(old))));
   }
 
   private Optional<String> lossByEdit(NamespaceStorage old) {

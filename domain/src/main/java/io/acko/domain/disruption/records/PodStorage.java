@@ -62,6 +62,15 @@ public record PodStorage(ObservedCluster observed, String pod) {
     return storageIn(observed.spec());
   }
 
+  /**
+   * Returns whether a repair leaves the pod on its earlier storage. That is so if no server has run
+   * in the pod, because the new storage then cannot be the cure.
+   */
+  public boolean isKeptInRepair() {
+    return observed.pod(pod).filter(ObservedPod::hasRunServer).isEmpty()
+        && earlier().filter(Entry::isKept).isPresent();
+  }
+
   /** Returns the storage with which the pod would start if it were recreated now. */
   private List<NamespaceStorage> ofNewPod() {
     return earlier().filter(Entry::isKept).flatMap(this::storageIn).orElseGet(this::desired);

@@ -1,9 +1,13 @@
 package io.acko.domain.policy.resources;
 
+import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.api.PersistedKey;
+import io.acko.domain.disruption.facts.ReplacementLoss;
+import io.acko.domain.disruption.records.PodStorage;
+import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedPod;
@@ -15,6 +19,7 @@ import io.acko.domain.state.storage.EarlierConfigurations;
 import io.acko.domain.state.storage.EarlierConfigurations.Entry;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.status.Disruption;
+import io.acko.domain.status.Store;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -26,11 +31,14 @@ import java.util.stream.Stream;
  * Decides which pods of a rack get {@link EarlierConfigurations} in its ConfigMap.
  *
  * <p>A pod gets an entry if the spec would not read the storage that holds its records. It then
- * starts with its earlier configuration, whoever recreates it. Only the operator's own restart
- * gives it the new storage, because only that restart has passed the safety checks. {@code
- * DisruptionPlanner} makes that switch.
+ * starts on that storage, whoever recreates it. Only the operator's own restart gives it the new
+ * storage, because only that restart has passed the safety checks. {@code DisruptionPlanner} makes
+ * that switch.
  */
 final class EarlierConfigurationFiles {
+  private static final String NAMESPACE = "namespace";
+  private static final String ENGINE = "storage-engine";
+
   private final ReconcileContext context;
   private final Rack rack;
   private final EarlierConfigurations published;
@@ -50,21 +58,26 @@ final class EarlierConfigurationFiles {
   /** Returns the entries that the ConfigMap should have beside the configuration of the spec. */
   EarlierConfigurations desired() {
     SortedMap<String, Entry> entries = new TreeMap<>();
-    if (!context.hasEverFormed()) {
-      return new EarlierConfigurations(entries);
+    boolean mayHaveRecords =
+        context.hasEverFormed() || context.operatorState().disruption().hasHistory();
+    if (!mayHaveRecords && published.pods().isEmpty()) {
+      return published;
     }
     String desiredHash = hashOf(context.spec());
-    SortedMap<String, Optional<String>> neededFiles = new TreeMap<>();
+    SortedMap<String, Optional<Entry>> byHash = new TreeMap<>();
     for (String pod : podsWithStorage()) {
       hashOfStorage(pod)
           .filter(hash -> !hash.equals(desiredHash))
-          .flatMap(
-              hash ->
-                  neededFiles
-                      .computeIfAbsent(hash, this::neededFile)
-                      .map(file -> new Entry(hash, file, !isBeingReplaced(pod))))
-          .ifPresent(entry -> entries.put(pod, entry));
+          .flatMap(hash -> byHash.computeIfAbsent(hash, this::withStorageOf))
+          .ifPresent(entry -> entries.put(pod, entry.withKept(!isBeingReplaced(pod))));
     }
+    return new EarlierConfigurations(entries);
+  }
+
+  /** Returns the published entries, in which each pod keeps its storage unless it is restarted. */
+  EarlierConfigurations withoutCancelledRestarts() {
+    SortedMap<String, Entry> entries = new TreeMap<>(published.pods());
+    entries.replaceAll((pod, entry) -> entry.withKept(!isBeingReplaced(pod)));
     return new EarlierConfigurations(entries);
   }
 
@@ -88,7 +101,28 @@ final class EarlierConfigurationFiles {
         .map(ObservedPod::runningHash)
         .filter(hash -> hash.equals(hashOf(context.spec())) || file(hash).isPresent())
         .or(() -> published.of(pod).map(Entry::hash))
+        .or(
+            () ->
+                context
+                    .resource()
+                    .appliedSpec()
+                    .filter(_ -> hasFileOfAppliedSpec(pod))
+                    .map(this::hashOf))
         .or(() -> ConfigHash.sealedIn(configMap));
+  }
+
+  /** The history still knows the pod's file if the ConfigMap was deleted, or written by 0.1.0. */
+  private boolean hasFileOfAppliedSpec(String pod) {
+    PodStorage storage = new PodStorage(context.observed(), pod);
+    return context.safety().records().all().stream()
+        .anyMatch(
+            records ->
+                Optional.ofNullable(records.history().stores().get(pod))
+                    .filter(store -> !store.emptied())
+                    .flatMap(Store::file)
+                    .filter(file -> PodStorage.reads(storage.applied(), records.name(), file))
+                    .filter(file -> !PodStorage.reads(storage.desired(), records.name(), file))
+                    .isPresent());
   }
 
   private Optional<ObservedPod> started(String pod) {
@@ -110,38 +144,68 @@ final class EarlierConfigurationFiles {
                     .map(this::render));
   }
 
-  /** Returns the file with this hash if it reads records that the spec would leave behind. */
-  private Optional<String> neededFile(String hash) {
+  /**
+   * Returns the configuration of the spec, with those storage engines of an earlier configuration
+   * whose records the spec would leave behind. The result is empty if there are none. All other
+   * settings follow the spec, because a new pod also has the spec's image and ports.
+   */
+  private Optional<Entry> withStorageOf(String hash) {
+    Optional<ConfFile> earlier = file(hash).flatMap(text -> ConfParser.parse(text).known());
     Optional<ConfFile> desired = ConfParser.parse(render(context.spec())).known();
-    return file(hash)
-        .flatMap(text -> ConfParser.parse(text).known())
-        .flatMap(
-            earlier ->
-                desired
-                    .filter(next -> readsOtherRecords(earlier, next))
-                    .map(next -> earlier.withSeedsOf(next).text()));
+    if (earlier.isEmpty() || desired.isEmpty()) {
+      return Optional.empty();
+    }
+    SortedMap<String, ConfBlock> engines = new TreeMap<>();
+    for (ConfBlock namespace : earlier.get().blocks(NAMESPACE)) {
+      namespace
+          .block(ENGINE)
+          .filter(_ -> isLeftBehind(nameOf(namespace), earlier.get(), desired.get()))
+          .ifPresent(engine -> engines.put(nameOf(namespace), engine));
+    }
+    if (engines.isEmpty()) {
+      return Optional.empty();
+    }
+    ConfFile combined =
+        desired.get().change(namespace -> withEngine(namespace, engines), NAMESPACE);
+    String ownHash =
+        JsonDigest.of(hashOf(context.spec()) + new ConfFile(List.copyOf(engines.values())).text());
+    return Optional.of(new Entry(ownHash, combined.text(), /* isKept= */ true));
   }
 
-  private boolean readsOtherRecords(ConfFile earlier, ConfFile desired) {
-    Storage volumes = context.spec().storageOf(rack);
+  private static ConfBlock withEngine(ConfBlock namespace, SortedMap<String, ConfBlock> engines) {
+    ConfBlock engine = engines.get(nameOf(namespace));
+    return engine == null ? namespace : namespace.without(ENGINE).with(List.of(engine));
+  }
+
+  private static String nameOf(ConfBlock namespace) {
+    return String.join(" ", namespace.label());
+  }
+
+  /** Returns whether a new pod would find stored records only with the earlier configuration. */
+  private boolean isLeftBehind(String namespace, ConfFile earlier, ConfFile desired) {
     ClusterSpec applied = context.resource().appliedSpec().orElse(context.spec());
-    List<NamespaceStorage> stored = NamespaceStorage.in(earlier, volumes);
-    // A new pod has the mounts of the spec, under which the earlier paths may lead elsewhere.
-    if (!stored.equals(NamespaceStorage.in(earlier, applied.storageOf(applied.rackOr(rack))))) {
-      return false;
-    }
-    List<NamespaceStorage> next = NamespaceStorage.in(desired, volumes);
-    return stored.stream()
-        .filter(NamespaceStorage::canRestoreDeletedRecords)
-        .anyMatch(
-            old ->
-                NamespaceStorage.named(next, old.name()).flatMap(old::lossOnChangeTo).isPresent());
+    Storage earlierVolumes = applied.storageOf(applied.rackOr(rack));
+    Storage volumes =
+        StatefulSetPolicy.keepsPodTemplate(context, rack)
+            ? earlierVolumes
+            : context.spec().storageOf(rack);
+    Optional<NamespaceStorage> stored = storageIn(earlier, volumes, namespace);
+    // Under other mounts, the earlier paths may lead elsewhere.
+    return stored.equals(storageIn(earlier, earlierVolumes, namespace))
+        && stored
+            .filter(NamespaceStorage::canRestoreDeletedRecords)
+            .flatMap(old -> storageIn(desired, volumes, namespace).flatMap(old::lossOnChangeTo))
+            .isPresent();
+  }
+
+  private static Optional<NamespaceStorage> storageIn(ConfFile conf, Storage volumes, String name) {
+    return NamespaceStorage.named(NamespaceStorage.in(conf, volumes), name);
   }
 
   /**
    * Returns whether the operator has switched the pod to the new storage, for a restart that is
-   * still under way. The pod keeps its storage again if that restart is cancelled, or if its
-   * successor has started with the earlier configuration from the kubelet's cache.
+   * still under way. The pod keeps its storage again if that restart is cancelled, if its successor
+   * has started on the earlier storage, or if another failure makes its records necessary.
    */
   private boolean isBeingReplaced(String pod) {
     return published.of(pod).filter(entry -> !entry.isKept()).isPresent()
@@ -149,7 +213,17 @@ final class EarlierConfigurationFiles {
             .map(Disruption::pods)
             .filter(pods -> pods.containsKey(pod))
             .anyMatch(
-                pods -> started(pod).stream().allMatch(one -> one.uid().equals(pods.get(pod))));
+                pods -> started(pod).stream().allMatch(one -> one.uid().equals(pods.get(pod))))
+        && !(hasOtherHolderFailed(pod) && ReplacementLoss.of(context.safety(), pod).isPresent());
+  }
+
+  private boolean hasOtherHolderFailed(String pod) {
+    return context.safety().records().holders().stream()
+        .filter(holder -> !holder.equals(pod))
+        .anyMatch(
+            holder ->
+                context.observed().node(holder).known().isEmpty()
+                    || !context.safety().records().mayHaveCurrentRecords(holder));
   }
 
   private String hashOf(ClusterSpec spec) {

@@ -55,8 +55,9 @@ public final class MinClusterSizePolicy {
   }
 
   /**
-   * Updates the entries from which a starting server takes the value, and leaves the rest of each
-   * ConfigMap as it is. While the spec is applied, {@link ConfigMapPolicy} writes the same entries.
+   * Updates the entries from which a starting server takes the value and its storage, and leaves
+   * the rest of each ConfigMap as it is. While the spec is applied, {@link ConfigMapPolicy} writes
+   * the same entries.
    */
   public static PolicyResult configMaps(ReconcileContext context) {
     if (context.specUnverified() || !context.names().defaults().protectsStoredRecords()) {
@@ -80,12 +81,17 @@ public final class MinClusterSizePolicy {
     JsonObject present = MembershipFiles.in(data);
     boolean hasMinimum =
         entries.has(StartupFiles.MIN_CLUSTER_SIZE) || present.has(StartupFiles.MIN_CLUSTER_SIZE);
-    if (!hasMinimum || present.equals(entries)) {
-      return Optional.empty();
+    if (hasMinimum) {
+      for (String key : MembershipFiles.KEYS) {
+        data = data.without(key);
+      }
+      data = data.overlaidBy(entries);
     }
-    for (String key : MembershipFiles.KEYS) {
-      data = data.without(key);
-    }
-    return Optional.of(context.replaceData(configMap, rack, data.overlaidBy(entries)));
+    EarlierConfigurationFiles earlier =
+        new EarlierConfigurationFiles(context, context.resource().rack(rack));
+    data = data.overlaidBy(earlier.withoutCancelledRestarts().data());
+    return data.equals(configMap.body().map("data"))
+        ? Optional.empty()
+        : Optional.of(context.replaceData(configMap, rack, data));
   }
 }

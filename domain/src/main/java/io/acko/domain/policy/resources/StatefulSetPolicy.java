@@ -15,7 +15,6 @@ import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.storage.InheritedPvcs;
@@ -99,24 +98,32 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
    * StatefulSet is left unchanged if the current spec would give it different PVC templates.
    */
   private static List<WriteStep> removedRack(ReconcileContext context, Rack rack) {
-    ObjectRef ref = context.names().statefulSet(rack.id());
-    Optional<RackStatefulSet> set = context.topology().forRack(rack.id());
+    return context
+        .topology()
+        .forRack(rack.id())
+        .filter(_ -> !keepsPodTemplate(context, rack))
+        .map(set -> ScaleUpCalculator.replicas(context.observed(), set))
+        .map(replicas -> context.apply(statefulSet(context, rack, replicas)))
+        .orElse(List.of());
+  }
+
+  /** Returns whether the rack was removed, and the spec would give it other PVC templates. */
+  static boolean keepsPodTemplate(ReconcileContext context, Rack rack) {
+    Optional<ObservedObject> set =
+        context
+            .topology()
+            .forRack(rack.id())
+            .filter(one -> one.rack().isEmpty())
+            .map(RackStatefulSet::object);
+    if (set.isEmpty()) {
+      return false;
+    }
     JsonArray pvcs =
         StatefulSetManifest.claimTemplates(
-            context.resource(),
-            rack,
-            set.map(RackStatefulSet::object),
-            PodProfile.of(context.observed(), rack));
+            context.resource(), rack, set, PodProfile.of(context.observed(), rack));
     JsonObject spec = JsonObject.build().putUnlessEmpty("volumeClaimTemplates", pvcs).build();
-    Manifest known = new Manifest(ref, JsonObject.of("spec", spec));
-    return set.filter(one -> known.matches(one.object()))
-        .filter(one -> claims(one.object()) == pvcs.items().size())
-        .map(
-            one ->
-                context.apply(
-                    statefulSet(
-                        context, rack, ScaleUpCalculator.replicas(context.observed(), one))))
-        .orElse(List.of());
+    Manifest known = new Manifest(set.get().ref(), JsonObject.of("spec", spec));
+    return !known.matches(set.get()) || claims(set.get()) != pvcs.items().size();
   }
 
   /**

@@ -7,6 +7,7 @@ import io.acko.domain.disruption.checks.SafetyCheck;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.EffectClassifier;
 import io.acko.domain.disruption.facts.MigrationHold;
+import io.acko.domain.disruption.records.PodStorage;
 import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.WaitReason;
@@ -146,19 +147,20 @@ public final class DisruptionPlanner {
    */
   private static List<WriteStep> switchToNewStorage(
       ReconcileContext context, DisruptionRequest request) {
-    boolean restarts =
+    List<String> switched =
         switch (request.type()) {
-          case DisruptionType.Restart _, DisruptionType.Repair _ ->
-              !request.type().replacesLostPod();
-          case DisruptionType.ScaleDown _, DisruptionType.Hibernation _ -> false;
+          case DisruptionType.Restart _ -> request.pods();
+          case DisruptionType.Repair repair when !repair.replacesLostPod() ->
+              request.pods().stream()
+                  .filter(pod -> !new PodStorage(context.observed(), pod).isKeptInRepair())
+                  .toList();
+          case DisruptionType.Repair _, DisruptionType.ScaleDown _, DisruptionType.Hibernation _ ->
+              List.of();
         };
-    if (!restarts) {
-      return List.of();
-    }
     List<WriteStep> steps = new ArrayList<>();
     for (RackStatefulSet set : context.topology().statefulSets()) {
       EarlierConfigurations present = EarlierConfigurations.of(context.observed(), set.id());
-      EarlierConfigurations next = present.replacing(request.pods());
+      EarlierConfigurations next = present.replacing(switched);
       context
           .owned(context.names().configMap(set.id()))
           .filter(_ -> !next.equals(present))

@@ -10,11 +10,13 @@ import io.acko.domain.disruption.facts.PodFacts;
 import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.ReplacementLoss;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.records.PodStorage;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.policy.preflight.SuccessorCheck;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.storage.LostLocalPvcs;
+import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
@@ -266,13 +268,25 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
   /**
    * Returns how many pods may restart together. Pods restart one at a time until one pod of the
    * rack runs the change. After that, the batch size of the spec applies, limited by the
-   * replication factor. Pods that restart with empty storage (a refill) always go one at a time.
+   * replication factor. Pods that restart with empty storage always go one at a time, because two
+   * of them could make up the minimum cluster size together.
    */
   private int batch(RackStatefulSet set) {
     int requested = observed.spec().restartBatch().map(share -> share.of(set.replicas())).orElse(1);
-    return hasUpdatedPod(set) && due.stream().noneMatch(this::refills)
+    return hasUpdatedPod(set) && due.stream().noneMatch(pod -> refills(pod) || getsNewStorage(pod))
         ? Math.max(1, Math.min(requested, NodeFailureTolerance.maxNodesDown(observed)))
         : 1;
+  }
+
+  private boolean getsNewStorage(ObservedPod pod) {
+    PodStorage storage = new PodStorage(observed, pod.name());
+    List<NamespaceStorage> desired = storage.desired();
+    return storage.running().orElseGet(storage::applied).stream()
+        .anyMatch(
+            old ->
+                NamespaceStorage.named(desired, old.name())
+                    .flatMap(old::lossOnChangeTo)
+                    .isPresent());
   }
 
   private boolean refills(ObservedPod pod) {

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 
 /**
  * The pods of a rack whose records are in storage that {@code aerospike.conf} no longer uses, for
- * example during the rename of a data file. The rack's ConfigMap keeps their earlier configuration,
- * so that a drain or a deletion does not make such a pod start empty.
+ * example during the rename of a data file. The rack's ConfigMap keeps a configuration with their
+ * earlier storage, so that a drain or a deletion does not make such a pod start empty.
  *
  * @param pods the earlier configuration of each such pod, by pod name
  */
@@ -29,12 +29,16 @@ public record EarlierConfigurations(SortedMap<String, Entry> pods) {
   /**
    * The configuration that reads the records of one pod.
    *
-   * @param hash the configuration hash of the spec from which the file was rendered
-   * @param file the text of that {@code aerospike.conf}
+   * @param hash identifies the file. It matches no spec, so a pod that runs the file is outdated
+   * @param file the {@code aerospike.conf} of the spec, with the pod's earlier storage engines
    * @param isKept whether a new pod starts with this file. That is false while the operator
    *     restarts the pod, because its safety checks have then accepted the loss of the storage
    */
   public record Entry(String hash, String file, boolean isKept) {
+    public Entry withKept(boolean other) {
+      return new Entry(hash, file, other);
+    }
+
     /** Returns the storage that the file describes on these volumes. */
     public Optional<List<NamespaceStorage>> storage(Storage volumes) {
       return ConfParser.parse(file).known().map(conf -> NamespaceStorage.in(conf, volumes));
@@ -68,8 +72,7 @@ public record EarlierConfigurations(SortedMap<String, Entry> pods) {
   public EarlierConfigurations replacing(Collection<String> restarted) {
     SortedMap<String, Entry> changed = new TreeMap<>(pods);
     for (String pod : restarted) {
-      changed.computeIfPresent(
-          pod, (_, old) -> new Entry(old.hash(), old.file(), /* isKept= */ false));
+      changed.computeIfPresent(pod, (_, entry) -> entry.withKept(false));
     }
     return new EarlierConfigurations(changed);
   }

@@ -42,7 +42,8 @@ class AwaitFillTest {
   void endsTheRaisedMinimumOnlyWhenTheServerIsFilled(
       String name, String raised, int present, String inConfigMap, int expected, @TempDir Path pod)
       throws Exception {
-    Path unfilled = Files.createFile(pod.resolve("unfilled"));
+    Path onVolume = Files.createFile(pod.resolve("test.dat.acko-unfilled"));
+    Path unfilled = Files.writeString(pod.resolve("unfilled"), onVolume + "\n");
     Files.writeString(pod.resolve(StartupFiles.MIN_CLUSTER_SIZE), inConfigMap);
     node.set(MINIMUM, present);
     node.cluster(3, "A", /* migrates= */ true);
@@ -60,6 +61,7 @@ class AwaitFillTest {
     }
     assertThat(node.get(MINIMUM)).as(name).isEqualTo(expected);
     assertThat(unfilled).doesNotExist();
+    assertThat(onVolume).doesNotExist();
   }
 
   /** The second reading looks stable, as a server does just after a change of the cluster. */

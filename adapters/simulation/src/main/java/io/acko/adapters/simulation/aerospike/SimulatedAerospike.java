@@ -76,8 +76,11 @@ public final class SimulatedAerospike implements StoreChange.Listener {
    */
   private final TreeMap<String, String> waiting = new TreeMap<>();
 
-  /** The UIDs of the pods that have started without their records, and still lack some. */
-  private final Set<String> unfilled = new TreeSet<>();
+  /** The file or device that a pod has started without and is still filling, by pod UID. */
+  private final TreeMap<String, String> unfilled = new TreeMap<>();
+
+  /** The data files that have the marker of an unfinished fill, as named by {@link #fileId}. */
+  private final Set<String> partlyFilledFiles = new TreeSet<>();
 
   private final List<AgentPod> agentPods = new ArrayList<>();
   private final InProcessAerospikeNodes nodes = new InProcessAerospikeNodes(this::reach);
@@ -213,11 +216,19 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   /** Returns a file or device that the start script requires and does not find. */
   private Optional<String> missingPath(StoredObject pod) {
-    ServerPodSpec spec = new ServerPodSpec(store, pod);
+    VolumeMounts mounts = new ServerPodSpec(store, pod).mounts();
+    return requiredPath(pod, path -> !mesh.hasHeader(mounts.volume(path), path));
+  }
+
+  private String fileId(StoredObject pod, String path) {
+    return new ServerPodSpec(store, pod).mounts().volume(path) + ":" + path;
+  }
+
+  private Optional<String> requiredPath(StoredObject pod, Predicate<String> selected) {
     return mountedConfigMap(pod).text(StartupFiles.MEMBERS_HAVE_DATA).stream()
         .flatMap(String::lines)
-        .filter(path -> path.startsWith("/") && spec.hasMigrationAgent())
-        .filter(path -> !mesh.hasHeader(spec.mounts().volume(path), path))
+        .filter(path -> path.startsWith("/") && hasStartScript(pod))
+        .filter(selected)
         .filter(path -> conf(pod).orElse("").contains(" " + path + "\n"))
         .findFirst();
   }
@@ -241,7 +252,9 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   public Optional<String> conf(StoredObject pod) {
     return new ServerPodSpec(store, pod)
         .conf(
-            mountedConfigMap(pod), files.appliedSettings(pod), unfilled.contains(pod.uid().text()));
+            mountedConfigMap(pod),
+            files.appliedSettings(pod),
+            unfilled.containsKey(pod.uid().text()));
   }
 
   /**
@@ -363,9 +376,9 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     String uid = pod.uid().text();
     JsonObject configMap = mountedConfigMap(pod);
     boolean lacksData = missingPath(pod).isPresent();
-    if (lacksData) {
-      unfilled.add(uid);
-    }
+    missingPath(pod)
+        .or(() -> requiredPath(pod, path -> partlyFilledFiles.contains(fileId(pod, path))))
+        .ifPresent(path -> markUnfilled(pod, path));
     boolean waits =
         isMember(pod, configMap)
             ? configMap.has(StartupFiles.REQUIRED_MEMBERS) && lacksData
@@ -413,10 +426,17 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         agentPods.add(new AgentPod(server, pod));
         MeshAgentServer own = new MeshAgentServer(mesh, server);
         own.run(new SimulatedMigrationAgent(own, () -> maxHold(server)));
-        if (unfilled.contains(pod.uid().text())) {
+        if (unfilled.containsKey(pod.uid().text())) {
           awaitFill(pod, own);
         }
       }
+    }
+  }
+
+  private void markUnfilled(StoredObject pod, String path) {
+    unfilled.put(pod.uid().text(), fileId(pod, path));
+    if (!conf(pod).orElse("").contains("\tdevice " + path + "\n")) {
+      partlyFilledFiles.add(fileId(pod, path));
     }
   }
 
@@ -424,7 +444,11 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     Supplier<Optional<Integer>> normalMinimum =
         () -> StartupFiles.number(mountedConfigMap(pod), StartupFiles.MIN_CLUSTER_SIZE);
     FillWatch watch = new FillWatch(server, isMember(pod, mountedConfigMap(pod)), normalMinimum);
-    server.everySecondUntil(watch::poll, () -> unfilled.remove(pod.uid().text()));
+    server.everySecondUntil(
+        watch::poll,
+        () ->
+            Optional.ofNullable(unfilled.remove(pod.uid().text()))
+                .ifPresent(partlyFilledFiles::remove));
   }
 
   private void terminate(StoredObject pod) {

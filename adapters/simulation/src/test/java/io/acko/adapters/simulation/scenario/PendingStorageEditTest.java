@@ -52,19 +52,6 @@ class PendingStorageEditTest {
   }
 
   @Test
-  void twoEmptyPodsOfABatchDoNotMakeUpTheMinimum() {
-    cluster.spec().size(3).replicationFactor(3).pvcs(true).batches(true);
-    cluster.start().writeRecords(100);
-    cluster.edit(spec -> spec.storageEngine(NEW_FILE));
-    cluster.await(() -> env.user().pods().stream().filter(pod -> pod.terminating()).count() == 2);
-    cluster.stopOperator();
-    env.aerospike().mesh().setMigrationRate(SLOW);
-    cluster.advance(MINUTE.multipliedBy(2));
-    cluster.failNode("demo-0-2").advance(MINUTE);
-    assertThat(server("demo-0-0").filter(PendingStorageEditTest::serves)).isEmpty();
-  }
-
-  @Test
   void partlyFilledPodThatIsRecreatedDoesNotMakeUpTheMinimum() {
     cluster.spec().size(3).pvcs(true);
     cluster.start().writeRecords(100);

@@ -217,6 +217,7 @@ final class ClusterUnderTest implements MeshListener {
   boolean canBeBroughtBack(int pod) {
     return !isDesired(pod)
         && !hasFault(pod)
+        && !lacksMachine(pod)
         && pvc(pod).filter(pvc -> !pvc.terminating()).isPresent()
         && data(pod).isPresent();
   }
@@ -244,15 +245,19 @@ final class ClusterUnderTest implements MeshListener {
       return false;
     }
     Optional<PodState> state = pod(pod).map(StoredObject::pod);
-    boolean lacksMachine =
-        state.equals(Optional.of(PodState.UNSCHEDULABLE))
-            && env.kubernetes().obstacleToSuccessor(pod(pod).orElseThrow().key()).isPresent();
     boolean isRejected =
         state
             .flatMap(PodState::lastTermination)
             .filter(exit -> exit.exitCode() == StartupError.IN_A_CONTAINER)
             .isPresent();
-    return isHibernationRequested() || lacksMachine || isRejected;
+    return isHibernationRequested() || lacksMachine(pod) || isRejected;
+  }
+
+  private boolean lacksMachine(int pod) {
+    return pod(pod)
+        .filter(object -> object.pod().equals(PodState.UNSCHEDULABLE))
+        .flatMap(object -> env.kubernetes().obstacleToSuccessor(object.key()))
+        .isPresent();
   }
 
   boolean isHibernationRequested() {
