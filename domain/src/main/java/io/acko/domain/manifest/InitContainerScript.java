@@ -4,6 +4,7 @@ import io.acko.domain.aerospike.config.AerospikeNodeId;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.state.storage.EarlierConfigurations;
 import java.util.Map;
 
 /** The script of the init container that writes {@code aerospike.conf}. */
@@ -25,7 +26,7 @@ final class InitContainerScript {
                   Map.entry("HASH_KEY", ConfigHash.KEY),
                   Map.entry("EARLIER_KEY", StartupFiles.EARLIER_CONFIGURATIONS),
                   Map.entry("EARLIER_FILE_PREFIX", StartupFiles.earlierConfiguration("")),
-                  Map.entry("KEEP", StartupFiles.KEEP),
+                  Map.entry("KEEP", EarlierConfigurations.KEEP),
                   Map.entry("NODE_ID_FORMAT", AerospikeNodeId.FORMAT)));
 
   private InitContainerScript() {}

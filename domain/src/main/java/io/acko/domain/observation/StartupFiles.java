@@ -89,16 +89,10 @@ public final class StartupFiles {
 
   /**
    * One line per pod whose records are in storage that {@code aerospike.conf} no longer uses: its
-   * name, {@link #KEEP} or {@link #REPLACE}, and the {@link ConfigHash#seal} of its {@link
+   * name, {@code keep} or {@code replace}, and the {@link ConfigHash#seal} of its {@link
    * #earlierConfiguration}.
    */
   public static final String EARLIER_CONFIGURATIONS = PersistedKey.EARLIER_CONFIGURATIONS.key();
-
-  /** Makes a new pod start with its earlier configuration. */
-  public static final String KEEP = "keep";
-
-  /** Makes a new pod start with {@code aerospike.conf}, although it then lacks its records. */
-  public static final String REPLACE = "replace";
 
   private StartupFiles() {}
 

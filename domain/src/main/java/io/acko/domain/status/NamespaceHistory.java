@@ -15,9 +15,8 @@ import java.util.function.BiFunction;
  *     migrations, or {@link #NEVER_OBSERVED}
  * @param since when the operator first saw that cluster
  * @param placements where the records can be. A store has the name of its pod
- * @param stores the store of each pod in the placements, by pod name. It also has the members of
- *     the last stable cluster that the others have recovered without, because they have older
- *     copies
+ * @param stores the store of each pod in the placements, by pod name. It also has the former
+ *     members that the others have recovered without, because they have older copies
  */
 public record NamespaceHistory(
     String clusterKey, Instant since, Placements placements, SortedMap<String, Store> stores) {

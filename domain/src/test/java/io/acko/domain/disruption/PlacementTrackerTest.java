@@ -235,6 +235,28 @@ class PlacementTrackerTest {
     assertThat(holdersOf(cluster.reporting(MIGRATIONS, "7"))).isEqualTo(pods(expected));
   }
 
+  @ParameterizedTest
+  @CsvSource({"false, 1", "true, ''"})
+  void ignoredPodKeepsItsOlderCopiesUnlessItsVolumeIsLost(boolean isLost, String needed) {
+    TestCluster cluster = stable(3, 2);
+    cluster.withSpec(
+        PersistentClusters.edited(cluster.spec(), "{rackConfig: {maxIgnorablePods: 1}}"));
+    cluster.addPod("demo-0-1", 0, "A1").server(ServerContainerState.ABSENT);
+    if (isLost) {
+      loseVolume(cluster, "demo-0-1");
+    }
+    recovered(cluster, "A1");
+    recovered(cluster, "A2");
+    assertThat(cluster.safety().lastStable().orElseThrow().pods()).doesNotContainKey("demo-0-1");
+    assertThat(records(cluster).wasLeftBehind("demo-0-1")).isEqualTo(!isLost);
+
+    for (String pod : pods("0 2")) {
+      loseVolume(cluster.without(pod), pod);
+    }
+
+    assertThat(records(cluster).needed().stores()).isEqualTo(isLost ? List.of() : pods(needed));
+  }
+
   private static List<String> holdersOf(TestCluster cluster) {
     return records(cluster.withHistoryUpdated()).holders();
   }

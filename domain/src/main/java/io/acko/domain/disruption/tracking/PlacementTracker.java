@@ -5,6 +5,7 @@ import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.records.FormedCluster;
 import io.acko.domain.disruption.records.NamespaceRecords;
 import io.acko.domain.disruption.records.NamespaceReports;
+import io.acko.domain.disruption.records.StoreState;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.placement.Placement;
 import io.acko.domain.placement.Placements;
@@ -131,16 +132,27 @@ final class PlacementTracker {
     if (recovered.isEmpty()) {
       return history;
     }
-    // Only a member of a stable cluster has older copies that are worth waiting for after a loss.
-    SortedMap<String, Store> older = new TreeMap<>(history.stores());
-    older.keySet().retainAll(facts.lastStable().map(one -> one.pods().keySet()).orElse(Set.of()));
-    return new NamespaceHistory(settled.get().key(), facts.now(), recovered.get(), older)
+    return new NamespaceHistory(
+            settled.get().key(), facts.now(), recovered.get(), filledStores(facts, records))
         .withStores(StoreTracker.presentStores(facts.observed(), records, members));
   }
 
   /**
+   * Returns the stores that have been part of a stable cluster. Only they have older copies that
+   * are worth waiting for after a loss.
+   */
+  private static SortedMap<String, Store> filledStores(
+      SafetyContext facts, NamespaceRecords records) {
+    Set<String> members = facts.lastStable().map(one -> one.pods().keySet()).orElse(Set.of());
+    SortedMap<String, Store> stores = new TreeMap<>(records.history().stores());
+    stores.keySet().removeIf(pod -> !members.contains(pod) && !records.wasLeftBehind(pod));
+    return stores;
+  }
+
+  /**
    * Starts the history again with a stable cluster. That cluster has every pod that counts, so any
-   * record that it lacks is lost or given up.
+   * record that it lacks is lost or given up. A pod that the spec ignores keeps its store, because
+   * ignoring a pod does not give up its older copies.
    *
    * @return a history without stores if the namespace is gone, or if its removal has begun
    */
@@ -152,16 +164,26 @@ final class PlacementTracker {
             || NamespacePresence.isInSpec(facts, records.name()))) {
       return NamespaceHistory.startingAt(facts.now());
     }
+    SortedMap<String, Store> ignored = filledStores(facts, records);
+    ignored.keySet().retainAll(facts.topology().pods());
+    ignored
+        .keySet()
+        .removeIf(
+            pod ->
+                facts.members().contains(pod)
+                    || !records.isProtected()
+                    || records.state(pod) == StoreState.GONE);
     return records
         .reports()
         .replicasOn(members)
         .map(
             replicas ->
                 new NamespaceHistory(
-                    stable.clusterKey(),
-                    stable.since(),
-                    Placements.of(members, replicas),
-                    StoreTracker.presentStores(facts.observed(), records, members)))
+                        stable.clusterKey(),
+                        stable.since(),
+                        Placements.of(members, replicas),
+                        ignored)
+                    .withStores(StoreTracker.presentStores(facts.observed(), records, members)))
         .orElse(records.history());
   }
 }

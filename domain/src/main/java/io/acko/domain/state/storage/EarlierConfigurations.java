@@ -22,6 +22,12 @@ import java.util.TreeMap;
  * @param pods the earlier configuration of each such pod, by pod name
  */
 public record EarlierConfigurations(SortedMap<String, Entry> pods) {
+  /** Makes a new pod start with its earlier configuration. */
+  public static final String KEEP = "keep";
+
+  /** Makes a new pod start with {@code aerospike.conf}, although it then lacks its records. */
+  private static final String REPLACE = "replace";
+
   public EarlierConfigurations {
     pods = ImmutableSortedMap.copyOf(pods);
   }
@@ -54,7 +60,7 @@ public record EarlierConfigurations(SortedMap<String, Entry> pods) {
         continue;
       }
       String hash = words[2];
-      boolean isKept = words[1].equals(StartupFiles.KEEP);
+      boolean isKept = words[1].equals(KEEP);
       observed
           .configMapEntry(rack, StartupFiles.earlierConfiguration(hash))
           .filter(file -> ConfigHash.seal(hash, file).equals(hash + " " + words[3]))
@@ -89,7 +95,7 @@ public record EarlierConfigurations(SortedMap<String, Entry> pods) {
     Map<String, String> data = new TreeMap<>();
     pods.forEach(
         (pod, entry) -> {
-          String action = entry.isKept() ? StartupFiles.KEEP : StartupFiles.REPLACE;
+          String action = entry.isKept() ? KEEP : REPLACE;
           String seal = ConfigHash.seal(entry.hash(), entry.file());
           String line = "%s %s %s\n".formatted(pod, action, seal);
           data.merge(StartupFiles.EARLIER_CONFIGURATIONS, line, String::concat);

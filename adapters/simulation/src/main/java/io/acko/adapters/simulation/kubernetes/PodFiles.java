@@ -5,6 +5,7 @@ import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.state.storage.EarlierConfigurations;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -40,7 +41,7 @@ public final class PodFiles {
    * earlier configuration, that file and its hash take the place of the present ones.
    */
   public static JsonObject copiedBy(String pod, JsonObject data) {
-    String prefix = pod + " " + StartupFiles.KEEP + " ";
+    String prefix = pod + " " + EarlierConfigurations.KEEP + " ";
     return data.text(StartupFiles.EARLIER_CONFIGURATIONS).stream()
         .flatMap(String::lines)
         .filter(line -> line.startsWith(prefix))

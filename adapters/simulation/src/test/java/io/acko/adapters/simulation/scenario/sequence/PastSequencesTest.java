@@ -35,6 +35,7 @@ class PastSequencesTest {
         "3 pods, then remove a pod, meanwhile empty the volume of 1",
         "3 pods, then delete the StatefulSet, meanwhile lose the volume of 2",
         "3 pods, then lose the volume of 2, meanwhile stop 1+2, then give up the missing volumes",
+        "3 pods, then remove a pod, meanwhile stop 1, meanwhile ignore a pod, then lose the volume of 0+2",
         "4 pods, then stop 3, then lose the volume of 1+2",
         "4 pods, then empty the volume of 3, meanwhile stop 2+3",
         "4 pods, then empty the volume of 3, meanwhile lose the volume of 2+3",
