@@ -158,7 +158,7 @@ public final class RolloutEvents {
   private static ClusterEvent rolledBack(ScaleDownRollback rollback) {
     return ClusterEvent.warning(
         Reason.SCALE_DOWN_ROLLED_BACK.text(),
-        "%s is scaled up again, because records are missing: %s. A pod that returns with its PVC can bring back deleted records; delete them again, then run acko restart --refill"
+        "%s is scaled up again, because the cluster needs the removed pod: %s. A pod that returns with its PVC can bring back deleted records; delete them again, then run acko restart --refill"
             .formatted(rollback.statefulSet(), rollback.missing()),
         "undone/" + rollback.generation() + "/" + rollback.replicas());
   }
@@ -190,7 +190,7 @@ public final class RolloutEvents {
                 new ScaleDownRollback(
                     removal.statefulSet(),
                     removal.replicas(),
-                    "the removed pod may have their last copies",
+                    "that pod may have the last current copies of some records",
                     after.observedGeneration()));
   }
 
