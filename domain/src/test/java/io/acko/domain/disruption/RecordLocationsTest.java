@@ -38,7 +38,9 @@ import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
@@ -452,6 +454,9 @@ class RecordLocationsTest {
     assertThat(lossOnStop(cluster)).isPresent();
 
     cluster.without("demo-0-0");
+    assertThat(emptied(cluster, "test")).as("a new pod would keep the old file").isEmpty();
+
+    cluster.withoutObject(new ObjectRef(ObjectKind.CONFIG_MAP, "demo-0-config"));
     assertThat(emptied(cluster, "test")).isEqualTo(pods("0"));
     assertThat(records(cluster).intact()).isEqualTo(pods("0 1 2"));
 

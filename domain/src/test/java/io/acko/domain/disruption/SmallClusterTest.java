@@ -18,6 +18,8 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.status.Condition;
@@ -213,7 +215,9 @@ class SmallClusterTest {
         running(onPvc(3, 2)).withSpec(edited(onPvc(3, 2), "test.dat", "other.dat"));
     cluster.reconcile();
     assertThat(cluster.observed().resource().isSpecAccepted()).isTrue();
-    assertThat(risk(cluster.copy().without(POD).without("demo-0-1"))).contains("RecordsMayBeLost");
+    TestCluster stopped = cluster.copy().without(POD).without("demo-0-1");
+    assertThat(risk(stopped.copy())).contains("RecordsUnavailable");
+    assertThat(risk(withoutEarlierConfigurations(stopped))).contains("RecordsMayBeLost");
 
     cluster.pod(POD).restartContainer();
     cluster.pod("demo-0-1").restartContainer();
@@ -232,7 +236,13 @@ class SmallClusterTest {
 
     cluster.podNames().forEach(pod -> cluster.pod(pod).marked(hash, "earlier").restartContainer());
 
-    assertThat(risk(cluster.joined("5EEE"))).contains("RecordsMayBeLost");
+    assertThat(risk(withoutEarlierConfigurations(cluster).joined("5EEE")))
+        .contains("RecordsMayBeLost");
+  }
+
+  /** Nothing then makes a starting pod keep its old data file. */
+  private static TestCluster withoutEarlierConfigurations(TestCluster cluster) {
+    return cluster.withoutObject(new ObjectRef(ObjectKind.CONFIG_MAP, "demo-0-config"));
   }
 
   @Test
