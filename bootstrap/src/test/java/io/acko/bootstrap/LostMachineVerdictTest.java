@@ -49,7 +49,8 @@ class LostMachineVerdictTest {
     var resources =
         InputFiles.read(List.of("-"), new ByteArrayInputStream(manifest.getBytes(UTF_8)));
     InputCluster cluster = InputCluster.all(resources, "default", "-").getFirst();
-    var script = StandardScenario.LOST_MACHINE.script(cluster, fill, /* seed= */ 1);
+    var script =
+        StandardScenario.LOST_MACHINE.script(cluster, fill, /* deletes= */ 0, /* seed= */ 1);
     return ScenarioVerdict.of(ScriptRunner.run(script, "test")).outcome();
   }
 }

@@ -52,6 +52,17 @@ class SimulateCommandTest {
 
   @Test
   @Tag("full")
+  void countsTheDeletedRecordsThatReturn() {
+    String text = run(1, "samples/file-3.yaml", "--fill", "0", "--deletes", "50");
+
+    assertThat(text.replaceAll("\\s+", " "))
+        .contains("upgrade 0% OK 0 records lost, 0 of 50 deleted records returned")
+        .containsPattern("drain 0% LOSES DELETES 0 records lost, [1-9]\\d of 50 deleted")
+        .contains("DeletedRecordsMayHaveReturned: ");
+  }
+
+  @Test
+  @Tag("full")
   void chosenFillFailsInTheTerminalTheExitCodeAndTheReport() {
     String advice = "Keep the storage at most 45% full";
 

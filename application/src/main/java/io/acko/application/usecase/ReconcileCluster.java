@@ -183,17 +183,21 @@ public final class ReconcileCluster {
 
   /**
    * Describes why a command has failed on a pod; empty if there is no problem. A rejection counts
-   * only for set-config. The server also rejects a command to clear a seed address that it does not
-   * know, but that rejection is harmless.
+   * only for set-config and a truncation. The server also rejects a command to clear a seed address
+   * that it does not know, but that rejection is harmless.
    */
   private static Optional<String> problem(
       AdminCommand sent, String pod, AdminCommandOutcome outcome) {
     return switch (outcome) {
       case AdminCommandOutcome.Done _ -> Optional.empty();
       case AdminCommandOutcome.Rejected(var _, String text) ->
-          sent instanceof AdminCommand.SetConfig(var change)
-              ? Optional.of(pod + " rejected " + change.text() + ": " + text)
-              : Optional.empty();
+          switch (sent) {
+            case AdminCommand.SetConfig(var change) ->
+                Optional.of(pod + " rejected " + change.text() + ": " + text);
+            case AdminCommand.Truncate _ ->
+                Optional.of(pod + " rejected " + sent.command().text() + ": " + text);
+            default -> Optional.empty();
+          };
       case AdminCommandOutcome.Unknown(String why) ->
           Optional.of(pod + " did not respond to " + sent.command().text() + ": " + why);
     };

@@ -24,6 +24,13 @@ public enum PersistedKey {
       Writer.USER,
       "If the alternate access type is configuredIP, the Aerospike nodes on this Kubernetes"
           + " node advertise this alternate address."),
+  ACKNOWLEDGE_DELETED_RECORDS(
+      Kind.ANNOTATION,
+      "acko.io/acknowledge-deleted-records",
+      "an AerospikeCluster",
+      Writer.USER,
+      "Ends the problem DeletedRecordsMayHaveReturned. Use the command that acko status shows. "
+          + "Its value is valid until the next server starts from old files."),
   ALLOW_DATA_LOSS(
       Kind.ANNOTATION,
       "acko.io/allow-data-loss",

@@ -93,8 +93,9 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
       boolean hasTruncatedSet,
       long histogramWithoutTtls,
       List<InfoFields> sets,
+      Reading<ObservedTruncations> truncations,
       Reading<BigInteger> held) {
-    ObservedContents contents = contents(hasTruncatedSet, histogramWithoutTtls, sets);
+    ObservedContents contents = contents(hasTruncatedSet, histogramWithoutTtls, sets, truncations);
     return new ObservedNamespace(
         number("ns_cluster_size"),
         number("effective_replication_factor"),
@@ -144,7 +145,10 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
   }
 
   private ObservedContents contents(
-      boolean hasTruncatedSet, long histogramWithoutTtls, List<InfoFields> sets) {
+      boolean hasTruncatedSet,
+      long histogramWithoutTtls,
+      List<InfoFields> sets,
+      Reading<ObservedTruncations> truncations) {
     SortedMap<String, ObservedContents.SetUsage> usage = new TreeMap<>();
     for (InfoFields set : sets) {
       ToLongFunction<String> figure = key -> set.count(key).known().orElse(0L);
@@ -172,6 +176,7 @@ record NodeInfoParser(Reading<InfoFields> fields, String command) {
         value("evicted_objects").orElse(0L),
         hasTruncatedSet || isPositive("truncate_lut"),
         bytesSinceTruncation(sets),
+        truncations,
         value("max-record-size").orElse(ObservedContents.DEFAULT_MAX_RECORD_BYTES),
         Collections.unmodifiableSortedMap(usage));
   }

@@ -60,6 +60,7 @@ public record NodeInfoQuery(int size) {
         stable(),
         SERVICE_CONFIG,
         NETWORK_CONFIG,
+        InfoCommands.TRUNCATIONS,
         NAMESPACES);
   }
 
@@ -157,6 +158,7 @@ public record NodeInfoQuery(int size) {
                     answers.reading(InfoCommands.hasTruncatedSet(name)).is(true),
                     answers.reading(InfoCommands.histogramWithoutTtls(name)).known().orElse(0L),
                     sets(name, answers),
+                    ObservedTruncations.of(name, first, answers),
                     first.reading(InfoCommands.replicas(name)))));
     return Collections.unmodifiableSortedMap(namespaces);
   }

@@ -30,6 +30,7 @@ public record ObservedContents(
     long evictions,
     boolean truncated,
     long bytesSinceTruncation,
+    Reading<ObservedTruncations> truncations,
     long maxRecordBytes,
     SortedMap<String, SetUsage> sets) {
   /** The default of {@code max-record-size}. */

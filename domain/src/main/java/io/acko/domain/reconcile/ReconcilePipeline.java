@@ -43,6 +43,7 @@ import io.acko.domain.policy.runtime.EvictionCutoffPolicy;
 import io.acko.domain.policy.runtime.MigrationSpeedPolicy;
 import io.acko.domain.policy.runtime.ReplicationFactorPolicy;
 import io.acko.domain.policy.runtime.RestartedServerPolicy;
+import io.acko.domain.policy.runtime.TruncationPolicy;
 import io.acko.domain.policy.safety.CapacityGuardPolicy;
 import io.acko.domain.policy.safety.DataLossGuardPolicy;
 import io.acko.domain.policy.safety.LateWriteFencingPolicy;
@@ -72,6 +73,7 @@ final class ReconcilePipeline {
   private static final ReconcilePolicy DISRUPTION_BUDGET = new PdbPolicy();
   private static final ReconcilePolicy VOLUME_CAPACITY = new VolumeCapacityPolicy();
   private static final ReconcilePolicy HIBERNATION = new HibernationPolicy();
+  private static final ReconcilePolicy TRUNCATIONS = new TruncationPolicy();
   private static final List<ReconcilePolicy> SPEC_GUARDS =
       List.of(
           new TemplateSnapshotPolicy(),
@@ -118,6 +120,7 @@ final class ReconcilePipeline {
         // Later policies wait for migrations. Their waits must not block this policy, which speeds
         // up those migrations.
         plan.addProtective(new MigrationSpeedPolicy());
+        plan.addProtective(TRUNCATIONS);
         // This runs before every policy that can wait for the lost pod.
         replaceLostPod(plan);
         // An orphan stalls the cluster, so the checks of a newer spec must not delay its repair.
@@ -141,6 +144,7 @@ final class ReconcilePipeline {
       case BLOCKED -> {
         plan.add(DELETION_PROTECTION);
         protect(plan);
+        plan.addProtective(TRUNCATIONS);
         replaceLostPod(plan);
         repair(plan);
         publishMinimum(plan);

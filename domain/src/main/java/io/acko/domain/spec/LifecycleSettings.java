@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param hasPreflight whether a change is tested in a preflight pod before any pod is restarted
  * @param refillsOnRestart whether {@code onPlannedRestart} is {@code Refill}: a pod that the
  *     operator restarts returns empty and is filled from the other replicas
+ * @param keepsOnRestart whether {@code onPlannedRestart} is explicitly {@code Keep}: the user
+ *     accepts that deleted and truncated records return
  * @param allowDowngradeTo the minor server version to which stored data may be downgraded
  * @param replaceLostPodsAfter how long a Kubernetes node must be lost before its pod is replaced
  * @param cacheNamespaces the namespaces in which the user accepts data loss permanently
@@ -24,6 +26,7 @@ public record LifecycleSettings(
     boolean isHibernated,
     boolean hasPreflight,
     boolean refillsOnRestart,
+    boolean keepsOnRestart,
     Optional<String> allowDowngradeTo,
     Optional<Duration> replaceLostPodsAfter,
     List<String> cacheNamespaces,
@@ -41,6 +44,7 @@ public record LifecycleSettings(
         lifecycle.isTrue("hibernated"),
         !lifecycle.has("preflight", "false"),
         lifecycle.has("onPlannedRestart", "Refill"),
+        lifecycle.has("onPlannedRestart", "Keep"),
         lifecycle.nonEmptyText("allowDowngradeTo"),
         lifecycle.text("replaceLostPodsAfter").flatMap(CircuitBreakerOverrides::duration),
         lifecycle.list("cacheNamespaces").texts(),

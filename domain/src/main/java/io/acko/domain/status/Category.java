@@ -37,6 +37,8 @@ public enum Category {
   OTHER(WARNING, ConditionType.DEGRADED),
   CAPACITY(WARNING, ConditionType.DEGRADED, "CapacityLow", "CapacityRecovered"),
   OPTIONAL_OBJECT(WARNING, ConditionType.DEGRADED),
+  /** Deleted records may have returned. Only the user's acknowledgement ends the problem. */
+  DELETED_RECORDS(WARNING, ConditionType.DEGRADED),
   FEWER_REPLICAS(INFO, ConditionType.DATA_AT_RISK),
   /** A change waits for something that usually ends by itself, and can become overdue. */
   WAITING(INFO, ConditionType.DISRUPTION_BLOCKED),

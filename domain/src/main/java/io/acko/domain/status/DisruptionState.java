@@ -30,6 +30,7 @@ import java.util.function.Consumer;
  * @param refill the current or last restart in which a pod empties its storage and is filled from
  *     the other replicas
  * @param outOfBlocks the pods that have run out of free blocks and may lack writes, by namespace
+ * @param deletes where deleted records may still be stored, and whether they may have returned
  */
 public record DisruptionState(
     Optional<StableClusterSnapshot> lastStable,
@@ -40,7 +41,8 @@ public record DisruptionState(
     List<String> podsToRestore,
     SortedMap<String, String> ineffectiveRestarts,
     Optional<Refill> refill,
-    SortedMap<String, List<Uid>> outOfBlocks) {
+    SortedMap<String, List<Uid>> outOfBlocks,
+    DeleteHistory deletes) {
 
   /** No history and no disruption. */
   public static final DisruptionState EMPTY =
@@ -53,7 +55,8 @@ public record DisruptionState(
           List.of(),
           Collections.emptySortedMap(),
           Optional.empty(),
-          Collections.emptySortedMap());
+          Collections.emptySortedMap(),
+          DeleteHistory.NONE);
 
   public DisruptionState {
 
@@ -146,6 +149,10 @@ public record DisruptionState(
     return with(copy -> copy.outOfBlocks = all);
   }
 
+  public DisruptionState withDeletes(DeleteHistory next) {
+    return with(copy -> copy.deletes = next);
+  }
+
   private DisruptionState with(Consumer<Builder> change) {
     Builder copy = new Builder();
     change.accept(copy);
@@ -158,7 +165,8 @@ public record DisruptionState(
         copy.podsToRestore,
         copy.ineffectiveRestarts,
         copy.refill,
-        copy.outOfBlocks);
+        copy.outOfBlocks,
+        copy.deletes);
   }
 
   /** A mutable copy of the components. */
@@ -173,5 +181,6 @@ public record DisruptionState(
     SortedMap<String, String> ineffectiveRestarts = ineffectiveRestarts();
     Optional<Refill> refill = refill();
     SortedMap<String, List<Uid>> outOfBlocks = outOfBlocks();
+    DeleteHistory deletes = deletes();
   }
 }

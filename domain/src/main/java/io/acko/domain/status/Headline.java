@@ -313,7 +313,7 @@ public record Headline(State state, List<Problem> shown, String message, String 
       case PVC_DELETED -> "a PVC is being deleted";
       case FOREIGN_NODE -> "a foreign node may hold records";
       case BOOTSTRAP_FAILED -> "the data is not restored";
-
+      case DELETED_RECORDS_MAY_HAVE_RETURNED -> "deleted records may have returned";
       case RECORDS_EVICTED -> "records are evicted before they expire";
       default -> problem.is(Category.STOP_WRITES) ? "writes are rejected" : "";
     };

@@ -23,11 +23,13 @@ public record Problem(
   /**
    * Most severe first. Among equally severe problems, one that stops the service comes first,
    * because clients wait for its action. A past data loss comes after the other warnings, because
-   * it is reported for a day and must not hide a new problem.
+   * it is reported for a day and must not hide a new problem. For the same reason, the report of
+   * deleted records comes last.
    */
   public static final Comparator<Problem> BY_URGENCY =
       Comparator.comparing(Problem::severity)
           .thenComparing(problem -> !problem.stopsService())
+          .thenComparing(problem -> problem.is(Category.DELETED_RECORDS))
           .thenComparing(
               problem -> problem.is(Category.DATA_LOSS) && problem.severity == Severity.WARNING)
           .thenComparing(Problem::reason)

@@ -674,6 +674,11 @@ public enum Reason implements ApiEnum {
       Category.OPTIONAL_OBJECT,
       "a ServiceMonitor, PrometheusRule or metrics Service cannot be read or written",
       "fix the error in the message; the database is not affected"),
+  DELETED_RECORDS_MAY_HAVE_RETURNED(
+      "DeletedRecordsMayHaveReturned",
+      Category.DELETED_RECORDS,
+      "records were deleted or truncated, and a server has since started from files that may still have them; this is reported until you acknowledge it",
+      "repeat the deletes that matter to your application, and then acknowledge this report"),
   NODES_LOST(
       "NodesLost",
       Category.FEWER_REPLICAS,

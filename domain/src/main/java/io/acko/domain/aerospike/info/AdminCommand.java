@@ -64,6 +64,15 @@ public sealed interface AdminCommand {
    */
   record EvictionReset(String namespace) implements AdminCommand {}
 
+  /**
+   * Removes a truncation from the system metadata of the whole cluster, so that the servers accept
+   * it again. It brings no record back.
+   */
+  record UndoTruncation(Truncation truncation) implements AdminCommand {}
+
+  /** Removes the records that are older than the truncation, in the whole cluster and for good. */
+  record Truncate(Truncation truncation) implements AdminCommand {}
+
   /** Returns the info command to send. */
   default InfoCommand<OkResponse> command() {
     return switch (this) {
@@ -74,6 +83,9 @@ public sealed interface AdminCommand {
           new InfoCommand<>(
               InfoText.of("eviction-reset:namespace=%s", namespace), InfoValueParser::ok);
       case CorrectMinClusterSize(int size) -> setMinClusterSize(size).command();
+      case UndoTruncation(Truncation one) ->
+          new InfoCommand<>(one.undoCommand(), InfoValueParser::ok);
+      case Truncate(Truncation one) -> new InfoCommand<>(one.command(), InfoValueParser::ok);
       case Recluster _ -> InfoCommands.RECLUSTER;
     };
   }

@@ -11,8 +11,8 @@ public record InfoRequest(List<InfoCommand<?>> commands) {
 
   /**
    * The maximum length of the response to one command. It is enough for the statistics of 128
-   * devices. The limit does not apply to the {@code sets} command, whose response grows by 250
-   * bytes with each Aerospike set.
+   * devices. The limit does not apply to {@code sets} and {@code smd-show}, whose responses grow by
+   * up to 250 bytes with each Aerospike set.
    */
   private static final int MAX_RESPONSE_LENGTH = 128 * 1024;
 
@@ -55,7 +55,8 @@ public record InfoRequest(List<InfoCommand<?>> commands) {
       if (!lines.get(i).startsWith(command)) {
         return InfoResponses.none("response " + (i + 1) + " does not belong to " + sent.get(i));
       }
-      if (lines.get(i).length() > MAX_RESPONSE_LENGTH && !command.startsWith("sets")) {
+      boolean growsWithSets = command.startsWith("sets") || command.startsWith("smd-show");
+      if (lines.get(i).length() > MAX_RESPONSE_LENGTH && !growsWithSets) {
         return InfoResponses.none("the response to " + sent.get(i) + " is too large");
       }
       responses.put(sent.get(i), lines.get(i).substring(command.length()));

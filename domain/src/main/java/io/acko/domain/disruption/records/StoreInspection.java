@@ -64,6 +64,27 @@ public record StoreInspection(
         : StoreState.UNKNOWN;
   }
 
+  /** Returns whether a later server, which now runs in the pod, may have read the store's files. */
+  public boolean mayHaveBeenLoaded() {
+    Optional<NamespaceStorage> storage =
+        new PodStorage(observed, pod)
+            .running()
+            .flatMap(all -> NamespaceStorage.named(all, namespace));
+    if (store.emptied()
+        || hasStartedWithoutData()
+        || storage.filter(NamespaceStorage::startsEmpty).isPresent()) {
+      return false;
+    }
+    // Even an emptyDir outlives a crash of the server.
+    if (observed.pod(pod).filter(one -> one.uid().equals(store.server().pod())).isPresent()) {
+      return true;
+    }
+    // Nothing shows whether a hostPath still has the file.
+    return store.hasFileOnPvc()
+        ? state() != StoreState.GONE
+        : storage.map(NamespaceStorage::canRestoreDeletedRecords).orElse(true);
+  }
+
   /** A running server keeps its records, even if the deletion of its PVC has begun. */
   private boolean podRunsUnchanged() {
     return samePod().filter(ObservedPod::isServerStarted).isPresent();

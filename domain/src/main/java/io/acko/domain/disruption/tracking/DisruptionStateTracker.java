@@ -13,6 +13,7 @@ import io.acko.domain.disruption.records.NamespaceReports;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.status.DeleteHistory;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.Journal;
@@ -59,6 +60,8 @@ public final class DisruptionStateTracker {
     facts = withoutHarmfulScaleDown(facts);
     SafetyContext judged = facts;
     Optional<PossibleDataLoss> loss = DataLossDetector.toReport(facts);
+    DeleteHistory deletes = DeleteTracker.track(facts);
+    facts = changed(facts, state -> state.withDeletes(deletes));
 
     // 3. Record the present members, and forget what finished migrations have settled.
     Optional<String> stableKey = DisruptionGuard.stableKey(facts);

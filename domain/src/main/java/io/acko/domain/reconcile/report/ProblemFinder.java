@@ -51,6 +51,7 @@ final class ProblemFinder {
     HoldProblem.of(input, planned, next).ifPresent(all::add);
     IncompleteClusterProblem.of(input).ifPresent(outage -> all.add(outage.problem()));
     all.addAll(DataProblems.of(input, pods, planned));
+    DeletedRecordsProblem.of(input).ifPresent(all::add);
     all.addAll(health.service().all());
     all.addAll(FeatureProblems.of(input));
     all.addAll(PdbProblems.of(input));

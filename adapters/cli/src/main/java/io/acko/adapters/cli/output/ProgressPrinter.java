@@ -61,12 +61,14 @@ public final class ProgressPrinter {
    * Returns the cluster's main problem, or else the operator's current step. If that step is a wait
    * that occurs in every restart, a short summary replaces its message.
    *
-   * <p>A capacity warning does not count as a problem here, because it can last for months and
-   * stops no change.
+   * <p>A capacity warning and a report of deleted records do not count as problems here, because
+   * they can last for months and stop no change.
    */
   public static String reason(ClusterStatus status) {
     Headline headline = Headline.of(status);
-    if (headline.shown().stream().anyMatch(problem -> !problem.is(Category.CAPACITY))) {
+    if (headline.shown().stream()
+        .anyMatch(
+            problem -> !problem.is(Category.CAPACITY) && !problem.is(Category.DELETED_RECORDS))) {
       return headline.text();
     }
     if (status.problem(Reason.GENERATION_NOT_OBSERVED).isPresent()) {

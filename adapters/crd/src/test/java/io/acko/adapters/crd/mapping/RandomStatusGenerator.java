@@ -1,5 +1,6 @@
 package io.acko.adapters.crd.mapping;
 
+import io.acko.domain.aerospike.info.Truncation;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenCause;
@@ -25,6 +26,7 @@ import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Copies;
+import io.acko.domain.status.DeleteHistory;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.DisruptionType;
@@ -34,6 +36,7 @@ import io.acko.domain.status.DynamicConfigStatus;
 import io.acko.domain.status.FaultTolerance;
 import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.Journal;
+import io.acko.domain.status.KnownDeletes;
 import io.acko.domain.status.LastBackup;
 import io.acko.domain.status.LastRestart;
 import io.acko.domain.status.LostNode;
@@ -56,6 +59,7 @@ import io.acko.domain.status.RestartReason;
 import io.acko.domain.status.ScaleDownRollback;
 import io.acko.domain.status.StableClusterSnapshot;
 import io.acko.domain.status.Store;
+import io.acko.domain.status.TruncationReplay;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -206,7 +210,8 @@ final class RandomStatusGenerator {
                         time(),
                         one(Refill.Stage.values()),
                         text())),
-            new TreeMap<>(Map.of(text(), List.of(new Uid(text()))))),
+            new TreeMap<>(Map.of(text(), List.of(new Uid(text())))),
+            deletes()),
         maybe(this::rollout),
         maybe(this::operation),
         maybe(
@@ -222,6 +227,21 @@ final class RandomStatusGenerator {
                     PossibleDataLoss.Kind.values()[
                         random.nextInt(PossibleDataLoss.Kind.values().length)])),
         maybe(this::time));
+  }
+
+  private DeleteHistory deletes() {
+    Truncation truncation = new Truncation(text(), random.nextBoolean() ? "" : text(), count());
+    KnownDeletes known =
+        new KnownDeletes(
+            new TreeMap<>(Map.of(text(), store())),
+            new TreeMap<>(Map.of(text(), random.nextLong(1_000_000_000_000L))),
+            new TruncationReplay(
+                maybe(() -> random.nextLong(1_000_000_000_000L)),
+                List.of(text()),
+                List.of(truncation)));
+    return new DeleteHistory(
+        new TreeMap<>(Map.of(text(), known)),
+        maybe(() -> new DeleteHistory.Report(List.of(text()), List.of(text()), text())));
   }
 
   private StableClusterSnapshot snapshot() {

@@ -125,6 +125,11 @@ class OperatorAlertsTest {
                   "AerospikeMigrationsHeldTooLong",
                   r -> r.withProblem(Reason.MIGRATIONS_HELD_TOO_LONG, during(1, Double.NaN))),
               Map.entry(
+                  "AerospikeDeletedRecordsMayHaveReturned",
+                  r ->
+                      r.withProblem(
+                          Reason.DELETED_RECORDS_MAY_HAVE_RETURNED, during(1, Double.NaN))),
+              Map.entry(
                   "AerospikeNoRoomForNodeLoss",
                   r -> r.withProblem(Reason.NO_ROOM_FOR_NODE_LOSS, during(1, Double.NaN))),
               Map.entry(

@@ -210,6 +210,24 @@ public class SimulatedCluster {
   }
 
   /**
+   * Deletes this many records of {@link #writeRecords} in each namespace, the newest first. {@link
+   * #deletes} counts those that return. Only a record that a server has flushed can return from its
+   * files, so let two seconds pass after the write.
+   *
+   * @throws IllegalArgumentException if fewer records remain
+   */
+  public SimulatedCluster deleteRecords(int count) {
+    requireServers();
+    int most = simulation().clients().stream().mapToInt(ClientLoad::deletable).min().orElse(0);
+    require(
+        count >= 0 && count <= most,
+        "count is " + count + "; use 0 to " + most + ", or call writeRecords first");
+    log(Actor.USER, "deletes " + count + " records");
+    simulation().clients().forEach(client -> client.delete(count));
+    return this;
+  }
+
+  /**
    * Fills the storage of each namespace of a ready cluster. The records have a TTL, and take two
    * minutes to load from disk. They count for capacity, but are not in {@link #records}.
    *
@@ -529,6 +547,18 @@ public class SimulatedCluster {
         clients.stream().mapToLong(load -> load.client().acknowledged()).sum(),
         clients.stream().mapToLong(load -> load.lostPermanently().size()).sum(),
         clients.stream().mapToLong(load -> load.attempted() - load.acknowledged()).sum());
+  }
+
+  /**
+   * Tries to read the records that {@link #deleteRecords} has deleted. A record that has returned
+   * does not fail the test by itself. Call {@link #awaitReady} first, because a record that no
+   * server can serve does not count.
+   */
+  public Deletes deletes() {
+    Collection<ClientLoad> clients = simulation().clients();
+    return new Deletes(
+        clients.stream().mapToLong(ClientLoad::deleted).sum(),
+        clients.stream().mapToLong(ClientLoad::returned).sum());
   }
 
   /** Returns how many writes the operator has sent to the API server, including failed ones. */

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 final class ManifestRunner {
   private final TextWriter writer;
   private final Optional<Integer> fillPercent;
+  private final int deletes;
   private final long seed;
   private final BiConsumer<String, Trial> details;
 
@@ -33,16 +34,19 @@ final class ManifestRunner {
    *
    * @param fillPercent how full the storage is; empty to search for the highest percentage that
    *     passes
+   * @param deletes how many records of each namespace are deleted before each event
    * @param details called for each reported run before the verdicts are printed. Its first argument
    *     names the run, for use in a file name
    */
   ManifestRunner(
       TextWriter writer,
       Optional<Integer> fillPercent,
+      int deletes,
       long seed,
       BiConsumer<String, Trial> details) {
     this.writer = writer;
     this.fillPercent = fillPercent;
+    this.deletes = deletes;
     this.seed = seed;
     this.details = details;
   }
@@ -96,7 +100,7 @@ final class ManifestRunner {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<CompletableFuture<Trial>> started =
           Stream.of(StandardScenario.values())
-              .map(scenario -> new ScenarioTrials(scenario, cluster, seed))
+              .map(scenario -> new ScenarioTrials(scenario, cluster, deletes, seed))
               .map(trials -> CompletableFuture.supplyAsync(() -> reported(trials), threads))
               .toList();
       return started.stream().map(CompletableFuture::join).toList();

@@ -26,6 +26,7 @@ final class ScenarioTrials {
 
   private final StandardScenario scenario;
   private final InputCluster cluster;
+  private final int deletes;
   private final long seed;
   private final NavigableMap<Integer, Trial> trials = new TreeMap<>();
 
@@ -39,7 +40,8 @@ final class ScenarioTrials {
     }
   }
 
-  ScenarioTrials(StandardScenario scenario, InputCluster cluster, long seed) {
+  ScenarioTrials(StandardScenario scenario, InputCluster cluster, int deletes, long seed) {
+    this.deletes = deletes;
     this.scenario = scenario;
     this.cluster = cluster;
     this.seed = seed;
@@ -101,7 +103,7 @@ final class ScenarioTrials {
   private Trial run(int fillPercent, Predicate<ClusterStatus> endsEarly) {
     String title = cluster.key() + ": " + scenario.text() + ", " + fillPercent + "% full";
     RunRecording run =
-        ScriptRunner.run(scenario.script(cluster, fillPercent, seed), title, endsEarly);
+        ScriptRunner.run(scenario.script(cluster, fillPercent, deletes, seed), title, endsEarly);
     Trial trial = new Trial(scenario, fillPercent, run, ScenarioVerdict.of(run));
     trials.put(fillPercent, trial);
     return trial;

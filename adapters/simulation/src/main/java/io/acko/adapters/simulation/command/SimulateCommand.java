@@ -52,7 +52,7 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = "Exit codes:%n",
     exitCodeList = {
       "0:the simulation passed",
-      "1:a check failed, or a scenario stopped writes",
+      "1:a check failed, or a scenario stopped writes or brought deleted records back",
       "2:invalid file or option",
       "4:in a scenario, the operator waits for a person",
       "6:a scenario lost data"
@@ -60,6 +60,9 @@ import picocli.CommandLine.Spec;
 public final class SimulateCommand implements Callable<Integer> {
   private static final int DEFAULT_WIDTH = 120;
   private static final int SUMMARY_WIDTH = 100;
+
+  /** Every deleted record is read again for each sample of the timeline. */
+  private static final int MAX_DELETES = 1000;
 
   private final Map<String, String> environment;
   private final InputStream input;
@@ -118,6 +121,15 @@ public final class SimulateCommand implements Callable<Integer> {
           "How full the storage of a manifest's cluster is (default: search for the highest fill that passes).")
   private Optional<Integer> fill = Optional.empty();
 
+  @Option(
+      names = "--deletes",
+      paramLabel = "N",
+      description =
+          "For a manifest, delete N records of each namespace before each event, and count those that return (at most "
+              + MAX_DELETES
+              + ").")
+  private int deletes = 0;
+
   @Option(names = "--verbose", description = "Print the timeline of the demo or of each scenario.")
   private boolean verbose = false;
 
@@ -142,6 +154,9 @@ public final class SimulateCommand implements Callable<Integer> {
     if (fill.isPresent()) {
       throw new UsageException("--fill requires a manifest.");
     }
+    if (isGiven("--deletes")) {
+      throw new UsageException("--deletes requires a manifest.");
+    }
     if (profile.isPresent()) {
       ProfileRunner runner =
           new ProfileRunner(spec.commandLine().getOut(), spec.commandLine().getErr(), this::one);
@@ -158,6 +173,10 @@ public final class SimulateCommand implements Callable<Integer> {
     if (fill.isPresent() && (fill.get() < 0 || fill.get() > 100)) {
       throw new UsageException("--fill is " + fill.get() + ". Use a percentage from 0 to 100.");
     }
+    if (deletes < 0 || deletes > MAX_DELETES) {
+      throw new UsageException(
+          "--deletes is " + deletes + ". Use a number from 0 to " + MAX_DELETES + ".");
+    }
     if (seeds > 0) {
       throw new UsageException("--seeds cannot be used with a manifest. Use --seed.");
     }
@@ -166,6 +185,7 @@ public final class SimulateCommand implements Callable<Integer> {
         new ManifestRunner(
             writer(),
             fill,
+            deletes,
             seed.orElse(1L),
             (suffix, trial) -> {
               RunRecording run = trial.run();

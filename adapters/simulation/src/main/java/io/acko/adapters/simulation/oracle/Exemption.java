@@ -44,10 +44,10 @@ public enum Exemption {
    * An update destroyed a stored record in a cluster that by design has no minimum size ({@code
    * min-cluster-size}).
    */
-  NO_MIN_CLUSTER_SIZE("RecordsMayBeOverwritten", /* onlyIfObserved= */ true),
+  NO_MIN_CLUSTER_SIZE("RecordsMayBeOverwritten", Exemption.SAW_IT_SERVE),
 
   /** An update destroyed a stored record before the operator could adjust the minimum size. */
-  MEMBERSHIP_NOT_OBSERVED("RecordsMayBeOverwritten", /* onlyIfObserved= */ true),
+  MEMBERSHIP_NOT_OBSERVED("RecordsMayBeOverwritten", Exemption.SAW_IT_SERVE),
 
   /**
    * The network split a cluster that is so small that both sides reached the minimum size. A server
@@ -72,7 +72,7 @@ public enum Exemption {
    * network then healed before the operator could react, and that server made up the minimum size.
    * The servers count members without checking who they are.
    */
-  OUTDATED_SERVER_REJOINED("RecordsMayBeOverwritten", /* onlyIfObserved= */ true),
+  OUTDATED_SERVER_REJOINED("RecordsMayBeOverwritten", Exemption.SAW_IT_SERVE),
 
   /** An older write won, because the clock of its server was ahead. */
   CLOCK_SKEW,
@@ -84,7 +84,9 @@ public enum Exemption {
   DELETE_MISSED_A_COPY,
 
   /** A server loaded deleted records after a crash, an eviction or a restart without refill. */
-  COLD_START,
+  COLD_START(
+      "DeletedRecordsMayHaveReturned",
+      "the operator had seen a delete, and `onPlannedRestart` is not `Keep`"),
 
   /**
    * A server loaded deleted records, because emptying its storage could have lost other records.
@@ -94,8 +96,10 @@ public enum Exemption {
   /** A removed pod returned with its PVC, because its records had no other replica. */
   SCALE_DOWN_ROLLED_BACK("ScaleDownRolledBack");
 
+  private static final String SAW_IT_SERVE = "the operator saw the incomplete cluster serve";
+
   private final String notice;
-  private final boolean onlyIfObserved;
+  private final String condition;
 
   /** Creates an exemption that the operator need not report. */
   Exemption() {
@@ -103,12 +107,12 @@ public enum Exemption {
   }
 
   Exemption(String notice) {
-    this(notice, /* onlyIfObserved= */ false);
+    this(notice, /* condition= */ "");
   }
 
-  Exemption(String notice, boolean onlyIfObserved) {
+  Exemption(String notice, String condition) {
     this.notice = notice;
-    this.onlyIfObserved = onlyIfObserved;
+    this.condition = condition;
   }
 
   /** Returns the reason or condition type with which the operator must report it. */
@@ -116,8 +120,8 @@ public enum Exemption {
     return Optional.of(notice).filter(text -> !text.isEmpty());
   }
 
-  /** Returns whether the report is due only if the operator saw the incomplete cluster serve. */
-  boolean isReportedOnlyIfObserved() {
-    return onlyIfObserved;
+  /** Returns when the report is due, as the table says it; empty if it is always due. */
+  Optional<String> condition() {
+    return Optional.of(condition).filter(text -> !text.isEmpty());
   }
 }

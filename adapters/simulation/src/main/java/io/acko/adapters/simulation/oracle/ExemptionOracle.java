@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 /**
  * Counts how often a run uses each {@link Exemption}, which is an accepted reason why a guarantee
  * was not met. If an exemption requires an event or a condition, checks that the operator has
- * reported it. The {@link PartialUpdateOracle} checks the reports that are due only if the operator
- * saw an incomplete cluster serve.
+ * reported it. The {@link PartialUpdateOracle} and the {@link ReturnReportOracle} check the reports
+ * that are due only under a condition.
  */
 public final class ExemptionOracle implements Oracle {
   private final SimulationEngine engine;
@@ -100,7 +100,7 @@ public final class ExemptionOracle implements Oracle {
         (exemption, cause) ->
             exemption
                 .notice()
-                .filter(_ -> !exemption.isReportedOnlyIfObserved())
+                .filter(_ -> exemption.condition().isEmpty())
                 .filter(notice -> shown.getOrDefault(notice, Instant.MIN).isBefore(cause))
                 .ifPresent(
                     notice ->

@@ -1,11 +1,14 @@
 package io.acko.adapters.simulation.oracle;
 
+import io.acko.adapters.simulation.aerospike.server.MeshListener;
+import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,7 +18,7 @@ import java.util.TreeSet;
  * {@code DataAtRisk}. Alerts need no check of their own, because they are derived from the
  * problems.
  */
-public final class NoFalseAlarmOracle implements Oracle {
+public final class NoFalseAlarmOracle implements Oracle, MeshListener {
   private final OracleViolations violations;
   private final Set<String> justified = new TreeSet<>(Set.of("DeletedRecordsMayReturn"));
 
@@ -26,6 +29,14 @@ public final class NoFalseAlarmOracle implements Oracle {
   /** Accepts the problems and events with this reason, because the run has given cause for them. */
   public void expect(String reason) {
     justified.add(reason);
+  }
+
+  /** The clients delete records, so a start with old records justifies a report. */
+  @Override
+  public void started(Server server) {
+    if (server.namespaces().stream().anyMatch(data -> data.objects().all() > 0)) {
+      expect(Reason.DELETED_RECORDS_MAY_HAVE_RETURNED.text());
+    }
   }
 
   @Override

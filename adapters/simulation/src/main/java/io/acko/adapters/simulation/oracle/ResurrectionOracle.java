@@ -73,6 +73,7 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
   private final Mesh mesh;
   private final OracleViolations violations;
   private final ExemptionOracle exemptions;
+  private final ReturnReportOracle reports;
   private final RefillRequests requests;
   private final HibernationTracker hibernation = new HibernationTracker();
 
@@ -120,8 +121,10 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
       SimulatedAerospike aerospike,
       OperatorClock clock,
       ExemptionOracle exemptions,
+      ReturnReportOracle reports,
       OracleViolations violations) {
     this.exemptions = exemptions;
+    this.reports = reports;
     this.requests = new RefillRequests(store);
     this.engine = engine;
     this.store = store;
@@ -328,6 +331,9 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
       restart.ifPresentOrElse(
           time -> exemptions.use(Exemption.REFILL_ABANDONED, time),
           () -> exemptions.use(Exemption.COLD_START));
+    }
+    if (!loaded.isEmpty()) {
+      reports.loadedDeletedRecords(server);
     }
     loaded.forEach(deleted::remove);
     onFailure();

@@ -43,6 +43,7 @@ public record ScenarioVerdict(Outcome outcome, String figures, List<String> note
   public enum Outcome {
     OK("OK", 0),
     WAITS("WAITS", 4),
+    LOSES_DELETES("LOSES DELETES", 1),
     FAILS("FAILS", 1),
     STOPS_WRITES("STOPS WRITES", 1),
     LOSES_DATA("LOSES DATA", 6);
@@ -104,7 +105,13 @@ public record ScenarioVerdict(Outcome outcome, String figures, List<String> note
       return explained(Outcome.STOPS_WRITES, figures, full, run);
     }
     if (run.passed()) {
-      return new ScenarioVerdict(Outcome.OK, figures, List.of());
+      return run.chart().last().returned() > 0
+          ? explained(
+              Outcome.LOSES_DELETES,
+              figures,
+              firstProblem(run, problem -> problem.is(Category.DELETED_RECORDS)),
+              run)
+          : new ScenarioVerdict(Outcome.OK, figures, List.of());
     }
     Optional<Problem> wait = pendingWait(run);
     // If the operator is still waiting, one check fails: the cluster did not become stable. Any
@@ -152,6 +159,9 @@ public record ScenarioVerdict(Outcome outcome, String figures, List<String> note
     ClusterSample last = run.chart().last();
     List<String> figures = new ArrayList<>();
     figures.add((last.isUnreachable() ? "unknown" : last.missing()) + " records lost");
+    if (last.deleted() > 0) {
+      figures.add(last.returned() + " of " + last.deleted() + " deleted records returned");
+    }
     long failedWrites = last.attempted() - last.acknowledged();
     figures.add(failedWrites + " of " + last.attempted() + " writes failed");
     figures.add(duration(run));

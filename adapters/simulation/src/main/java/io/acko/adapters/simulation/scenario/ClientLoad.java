@@ -7,6 +7,7 @@ import io.acko.adapters.simulation.aerospike.data.DataPath.Write;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +27,8 @@ public final class ClientLoad {
   private final Duration pause;
   private final RandomStream random;
   private final SimulatedClient client;
+  private final List<String> deletable = new ArrayList<>();
+  private final List<String> deleted = new ArrayList<>();
   private boolean hasBegun;
   private long added;
   private long writes;
@@ -75,8 +78,45 @@ public final class ClientLoad {
   /** Writes this many further records that are never rewritten. */
   public void add(int count) {
     for (int i = 0; i < count; i++) {
-      write("rest-added-" + added++);
+      String key = "rest-added-" + added++;
+      if (write(key)) {
+        deletable.add(key);
+      }
     }
+  }
+
+  /**
+   * Deletes the newest records of {@link #add} that still exist.
+   *
+   * @param count at most {@link #deletable}
+   */
+  public void delete(int count) {
+    for (int i = 0; i < count; i++) {
+      String key = deletable.removeLast();
+      if (client.delete(key) instanceof Write.Acked) {
+        deleted.add(key);
+      }
+    }
+  }
+
+  /** Returns how many records {@link #delete} can delete. */
+  public int deletable() {
+    return deletable.size();
+  }
+
+  /** Returns the number of acknowledged deletes of {@link #delete}. */
+  public long deleted() {
+    return deleted.size();
+  }
+
+  /** Returns how many of these records a client can read now. */
+  public long returned() {
+    return deleted.isEmpty()
+        ? 0
+        : firstPath().stream()
+            .flatMap(path -> deleted.stream().map(path::read))
+            .filter(DataPath.Read.Found.class::isInstance)
+            .count();
   }
 
   /**
@@ -112,12 +152,14 @@ public final class ClientLoad {
     env.engine().after(BETWEEN_NEW_RECORDS, this::addNowAndThen);
   }
 
-  private void write(String key) {
+  /** Returns whether the write was acknowledged. */
+  private boolean write(String key) {
     long now = env.engine().now().toEpochMilli();
     Write result = client.write(key, "value-" + writes++, now);
     if (result instanceof Write.Acked) {
       acknowledged++;
     }
+    return result instanceof Write.Acked;
   }
 
   /** Returns the number of acknowledged records that are missing. Has no side effects. */

@@ -45,6 +45,7 @@ import io.acko.adapters.simulation.oracle.RepairOracle;
 import io.acko.adapters.simulation.oracle.RepeatedAdviceOracle;
 import io.acko.adapters.simulation.oracle.ResumeOracle;
 import io.acko.adapters.simulation.oracle.ResurrectionOracle;
+import io.acko.adapters.simulation.oracle.ReturnReportOracle;
 import io.acko.adapters.simulation.oracle.RevertOracle;
 import io.acko.adapters.simulation.oracle.RuntimeConfigOracle;
 import io.acko.adapters.simulation.oracle.SchedulableChangeOracle;
@@ -248,6 +249,10 @@ public final class OracleSet {
 
   /** Adds the oracle for a client that deletes records. */
   ResurrectionOracle checkDeletes(SimulationEnvironment env) {
+    ReturnReportOracle reports =
+        add(
+            env,
+            new ReturnReportOracle(env.kubernetes().store(), env.aerospike().mesh(), violations));
     return add(
         env,
         new ResurrectionOracle(
@@ -256,6 +261,7 @@ public final class OracleSet {
             env.aerospike(),
             env.operator().clock(),
             exemptions,
+            reports,
             violations));
   }
 

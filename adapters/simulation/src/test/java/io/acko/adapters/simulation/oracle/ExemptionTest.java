@@ -32,10 +32,7 @@ class ExemptionTest {
 
   private static String row(Exemption exemption) {
     String report = exemption.notice().map(notice -> "`" + notice + "`").orElse("");
-    String condition =
-        exemption.isReportedOnlyIfObserved()
-            ? ", if the operator saw the incomplete cluster serve"
-            : "";
+    String condition = exemption.condition().map(text -> ", if " + text).orElse("");
     return "`" + exemption + "`: " + report + condition;
   }
 }

@@ -86,7 +86,7 @@ class SimulationReportTest {
     List<ClusterSample> samples = new ArrayList<>();
     for (int i = 0; i < available.length; i++) {
       samples.add(
-          new ClusterSample(Duration.ofSeconds(i), i == 0 ? 3 : 4, available[i], 0, 0, 0, 0));
+          new ClusterSample(Duration.ofSeconds(i), i == 0 ? 3 : 4, available[i], 0, 0, 0, 0, 0, 0));
     }
     ClusterTimeline chart = new ClusterTimeline(List.of(), samples, List.of(), List.of());
     List<TimelineCharts.Area> areas =

@@ -4,6 +4,7 @@ import static io.acko.domain.json.ImmutableSortedMap.mapValues;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.status.DeleteHistory;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.Journal;
 import io.acko.domain.status.PersistedOperatorState;
@@ -55,6 +56,9 @@ record DisruptionStatus(
     @JsonPropertyDescription(
             "UIDs of the pods that have run out of free blocks and may lack writes, by namespace.")
         Map<String, List<String>> outOfBlocks,
+    @JsonPropertyDescription(
+            "Where deleted records may still be stored, and whether they may have returned.")
+        Optional<DeleteHistoryStatus> deletes,
     @JsonPropertyDescription("The most recent possible loss of records, kept for 24 hours.")
         Optional<PossibleDataLossStatus> possibleDataLoss,
     @JsonPropertyDescription(
@@ -81,6 +85,7 @@ record DisruptionStatus(
             state.ineffectiveRestarts(),
             state.refill().map(RefillStatus::of),
             mapValues(state.outOfBlocks(), pods -> pods.stream().map(Uid::text).toList()),
+            DeleteHistoryStatus.of(state.deletes()),
             stored.possibleDataLoss().map(PossibleDataLossStatus::of),
             stored.sizeIncreaseTime()));
   }
@@ -99,7 +104,8 @@ record DisruptionStatus(
             podsToRestore,
             new TreeMap<>(ineffectiveRestarts),
             lastRefill,
-            mapValues(outOfBlocks, pods -> pods.stream().map(Uid::new).toList()));
+            mapValues(outOfBlocks, pods -> pods.stream().map(Uid::new).toList()),
+            deletes.map(DeleteHistoryStatus::toDomain).orElse(DeleteHistory.NONE));
     return PersistedOperatorState.EMPTY
         .withDisruption(_ -> state)
         .withDynamicConfig(dynamicConfig.flatMap(DynamicConfigRolloutStatus::toDomain))

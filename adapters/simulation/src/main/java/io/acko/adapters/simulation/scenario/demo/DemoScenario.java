@@ -76,7 +76,7 @@ public final class DemoScenario {
             NODES,
             FILL_PERCENT,
             MIGRATION_SLOWDOWN,
-            List.of(new Script.Writer("test", 100, Duration.ofSeconds(1))),
+            List.of(new Script.Writer("test", 100, Duration.ofSeconds(1), /* deletes= */ 0)),
             Duration.ofHours(2),
             events());
     return ScriptRunner.run(script, "Circuit breaker demo");

@@ -43,8 +43,12 @@ public enum StandardScenario {
     return name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
-  /** Returns this scenario for a valid cluster. */
-  public Script script(InputCluster cluster, int fillPercent, long seed) {
+  /**
+   * Returns this scenario for a valid cluster.
+   *
+   * @param deletes how many records of each namespace are deleted before the event
+   */
+  public Script script(InputCluster cluster, int fillPercent, int deletes, long seed) {
     JsonObject spec = running(cluster.withDefaults(Optional.empty()).map("spec"));
     JsonObject effective = effectiveSpec(cluster);
     ScriptAction action =
@@ -61,7 +65,7 @@ public enum StandardScenario {
         NODES,
         fillPercent,
         MIGRATION_SLOWDOWN,
-        Script.Writer.forEachNamespace(effective),
+        Script.Writer.forEachNamespace(effective, deletes),
         LIMIT,
         List.of(new ScriptEvent(new ScriptEvent.Trigger.At(Duration.ZERO), action)));
   }

@@ -46,14 +46,15 @@ public record Script(
    * A client workload.
    *
    * @param pause the time between writes
+   * @param deletes how many further records the client writes and deletes before the first event
    */
-  public record Writer(String namespace, int keys, Duration pause) {
+  public record Writer(String namespace, int keys, Duration pause, int deletes) {
     private static final int DEFAULT_KEYS = 100;
 
     /** Returns the default clients of a spec. */
-    public static List<Writer> forEachNamespace(JsonObject spec) {
+    public static List<Writer> forEachNamespace(JsonObject spec, int deletes) {
       return ServerConfig.namespaceNames(ClusterSpec.read(spec)).stream()
-          .map(name -> new Writer(name, DEFAULT_KEYS, Duration.ofSeconds(1)))
+          .map(name -> new Writer(name, DEFAULT_KEYS, Duration.ofSeconds(1), deletes))
           .toList();
     }
   }

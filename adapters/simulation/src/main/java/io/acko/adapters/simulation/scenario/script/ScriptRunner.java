@@ -98,6 +98,8 @@ public final class ScriptRunner {
       problem("the initial cluster did not become ready: " + quiescence.pendingWork());
       return recorder.finish(title, problems);
     }
+    List<ClientLoad> clients = script.writers().stream().map(this::client).toList();
+    writeAndDelete(clients);
     if (script.fillPercent() > 0) {
       BulkFill.to(env, script.fillPercent());
       keepStartingEvictions();
@@ -108,7 +110,7 @@ public final class ScriptRunner {
     engine.run(Duration.between(engine.now(), nextSecond));
     recorder.restart();
     begin = engine.clock().elapsed();
-    write();
+    clients.forEach(ClientLoad::begin);
     if (script.events().stream().allMatch(this::execute)) {
       awaitSettled();
       checkEndState();
@@ -153,12 +155,20 @@ public final class ScriptRunner {
         env.kubernetes().store().create(StoreWriter.USER, ObjectKey.of(script.cluster()), whole);
   }
 
-  private void write() {
-    for (Script.Writer writer : script.writers()) {
-      String name = "writer-" + writer.namespace();
-      ClientLoad load =
-          new ClientLoad(env, writer.namespace(), writer.keys(), writer.pause(), name);
-      load.begin();
+  private ClientLoad client(Script.Writer writer) {
+    String name = "writer-" + writer.namespace();
+    return new ClientLoad(env, writer.namespace(), writer.keys(), writer.pause(), name);
+  }
+
+  /** The servers flush the records before the deletes, and the operator sees the deletes. */
+  private void writeAndDelete(List<ClientLoad> clients) {
+    for (int i = 0; i < clients.size(); i++) {
+      clients.get(i).add(script.writers().get(i).deletes());
+    }
+    if (clients.stream().anyMatch(client -> client.deletable() > 0)) {
+      engine.run(USAGE_OBSERVED);
+      clients.forEach(client -> client.delete(client.deletable()));
+      engine.run(USAGE_OBSERVED);
     }
   }
 

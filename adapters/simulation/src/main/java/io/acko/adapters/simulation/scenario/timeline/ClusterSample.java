@@ -12,6 +12,8 @@ import java.time.Duration;
  * @param acknowledged the client writes acknowledged so far
  * @param missing the acknowledged records that cannot be found; the last known value if no node is
  *     available
+ * @param deleted the records that the clients have deleted for good
+ * @param returned how many of those a client can read
  */
 public record ClusterSample(
     Duration at,
@@ -20,9 +22,11 @@ public record ClusterSample(
     int migrating,
     long attempted,
     long acknowledged,
-    long missing) {
+    long missing,
+    long deleted,
+    long returned) {
 
-  static final ClusterSample NONE = new ClusterSample(Duration.ZERO, 0, 0, 0, 0, 0, 0);
+  static final ClusterSample NONE = new ClusterSample(Duration.ZERO, 0, 0, 0, 0, 0, 0, 0, 0);
 
   /** Whether no node is available although some are desired, so missing records are unknown. */
   public boolean isUnreachable() {
@@ -31,6 +35,14 @@ public record ClusterSample(
 
   ClusterSample since(Duration begin) {
     return new ClusterSample(
-        at.minus(begin), desired, available, migrating, attempted, acknowledged, missing);
+        at.minus(begin),
+        desired,
+        available,
+        migrating,
+        attempted,
+        acknowledged,
+        missing,
+        deleted,
+        returned);
   }
 }

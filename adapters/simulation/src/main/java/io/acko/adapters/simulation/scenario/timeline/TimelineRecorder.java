@@ -189,7 +189,9 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
             servers.stream().mapToInt(TimelineRecorder::migrating).sum(),
             loads.stream().mapToLong(ClientLoad::attempted).sum(),
             loads.stream().mapToLong(ClientLoad::acknowledged).sum(),
-            missing(desired > 0 && serving == 0));
+            missing(desired > 0 && serving == 0),
+            loads.stream().mapToLong(ClientLoad::deleted).sum(),
+            loads.stream().mapToLong(ClientLoad::returned).sum());
     compare(levels.isEmpty() ? level : levels.getLast(), level);
     levels.add(level);
   }

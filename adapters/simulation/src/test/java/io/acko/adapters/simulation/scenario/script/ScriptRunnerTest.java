@@ -200,7 +200,7 @@ class ScriptRunnerTest {
 
   private static Script script(SpecBuilder specBuilder, int nodes, ScriptEvent... events) {
     JsonObject spec = specBuilder.build();
-    Script.Writer writer = new Script.Writer("test", 100, Duration.ofSeconds(1));
+    Script.Writer writer = new Script.Writer("test", 100, Duration.ofSeconds(1), /* deletes= */ 0);
     return new Script(
         KEY,
         spec,

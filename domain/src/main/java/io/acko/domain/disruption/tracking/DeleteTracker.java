@@ -1,0 +1,230 @@
+package io.acko.domain.disruption.tracking;
+
+import io.acko.domain.aerospike.info.Truncation;
+import io.acko.domain.api.PersistedKey;
+import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.records.NamespaceRecords;
+import io.acko.domain.disruption.records.StoreInspection;
+import io.acko.domain.json.JsonDigest;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedContents;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.status.DeleteHistory;
+import io.acko.domain.status.DeleteHistory.Report;
+import io.acko.domain.status.KnownDeletes;
+import io.acko.domain.status.RecordedServer;
+import io.acko.domain.status.Store;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Remembers which pods may have deleted records in their files, and reports each start of a server
+ * from such files.
+ *
+ * <p>Only the master of a record counts its delete, but every pod may have an old copy. One counted
+ * delete or truncation therefore marks all pods, and each stays marked until it has started empty.
+ */
+final class DeleteTracker {
+  private final SafetyContext facts;
+  private final NamespaceRecords records;
+  private final KnownDeletes before;
+
+  /** The responding servers that store the Aerospike namespace in files or devices, by pod name. */
+  private final SortedMap<String, ObservedContents> servers = new TreeMap<>();
+
+  private final SortedMap<String, Store> stores;
+
+  /** The pods that this observation first shows to have started from a marked store. */
+  private final List<String> started = new ArrayList<>();
+
+  private DeleteTracker(SafetyContext facts, NamespaceRecords records, KnownDeletes before) {
+    this.facts = facts;
+    this.records = records;
+    this.before = before;
+    this.stores = new TreeMap<>(before.stores());
+    for (ObservedPod pod : facts.observed().pods()) {
+      records
+          .reports()
+          .of(pod.name())
+          .map(ObservedNamespace::storage)
+          .filter(storage -> storage.files() + storage.devices() > 0)
+          .ifPresent(storage -> servers.put(pod.name(), storage.contents()));
+    }
+  }
+
+  /**
+   * Returns the updated history.
+   *
+   * @param facts the new observation, with a history that has not replaced any store yet
+   */
+  static DeleteHistory track(SafetyContext facts) {
+    ClusterResource resource = facts.observed().resource();
+    if (resource.lifecycle().keepsOnRestart()) {
+      return DeleteHistory.NONE;
+    }
+    DeleteHistory before = facts.operatorState().disruption().deletes();
+    Optional<Report> report = before.report().flatMap(one -> stillOpen(one, resource));
+    SortedMap<String, KnownDeletes> namespaces = new TreeMap<>();
+    for (NamespaceRecords records : facts.records().all()) {
+      String name = records.name();
+      if (!resource.lifecycle().cacheNamespaces().contains(name)) {
+        DeleteTracker tracker =
+            new DeleteTracker(
+                facts, records, before.namespaces().getOrDefault(name, KnownDeletes.NONE));
+        namespaces.put(name, tracker.update());
+        report = Stream.concat(report.stream(), tracker.report().stream()).reduce(Report::and);
+      }
+    }
+    namespaces.values().removeIf(KnownDeletes::isEmpty);
+    return new DeleteHistory(namespaces, report);
+  }
+
+  private static Optional<Report> stillOpen(Report report, ClusterResource resource) {
+    String acknowledged =
+        resource.annotations().get(PersistedKey.ACKNOWLEDGE_DELETED_RECORDS.key());
+    List<String> namespaces =
+        report.namespaces().stream()
+            .filter(name -> !resource.lifecycle().cacheNamespaces().contains(name))
+            .toList();
+    return report.id().equals(acknowledged) || namespaces.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Report(namespaces, report.pods(), report.id()));
+  }
+
+  private KnownDeletes update() {
+    SortedMap<String, Long> counts = counts();
+    if (!before.counts().entrySet().containsAll(counts.entrySet())) {
+      podsWithFiles().forEach(pod -> stores.computeIfAbsent(pod, this::storeAtDelete));
+    }
+    List.copyOf(stores.keySet()).forEach(this::followServer);
+    if (!counts.isEmpty() && stores.keySet().containsAll(podsWithFiles())) {
+      counts.clear();
+    }
+    return new KnownDeletes(
+        stores, counts, TruncationTracker.track(before.replay(), records.reports(), started));
+  }
+
+  /** Returns the counts above 0. A server that does not respond keeps its last count. */
+  private SortedMap<String, Long> counts() {
+    SortedMap<String, Long> counts = new TreeMap<>(before.counts());
+    counts.keySet().retainAll(podsWithFiles());
+    servers.forEach((pod, contents) -> counts.put(pod, count(contents)));
+    counts.values().removeIf(count -> count == 0);
+    return counts;
+  }
+
+  /** Returns a number that grows with each delete and each truncation. */
+  private static long count(ObservedContents contents) {
+    return contents.deletes()
+        + (contents.truncated() ? 1 : 0)
+        + contents.truncations().known().stream()
+            .flatMap(all -> all.inEffect().stream())
+            .mapToLong(Truncation::time)
+            .sum();
+  }
+
+  /** Includes the pods that are away, unless they are known to have no files. */
+  private List<String> podsWithFiles() {
+    return Stream.concat(
+            servers.keySet().stream(),
+            records.history().stores().keySet().stream()
+                .filter(pod -> facts.node(pod).known().isEmpty()))
+        .toList();
+  }
+
+  /**
+   * A server may have restarted since the delete, so its store from the history counts. That is not
+   * so if an earlier observation has already shown the restart.
+   */
+  private Store storeAtDelete(String pod) {
+    return records
+        .inspect(pod)
+        .filter(inspection -> !inspection.hasRejoined())
+        .map(StoreInspection::store)
+        .orElseGet(() -> presentStore(pod));
+  }
+
+  /** Judges the start of a new server, once that server responds and so has loaded its files. */
+  private void followServer(String name) {
+    Store store = withEvidence(name, Objects.requireNonNull(stores.get(name)));
+    stores.put(name, store);
+    Optional<ObservedPod> pod = facts.pod(name);
+    if (pod.isEmpty()) {
+      if (isDiscarded(name, store)) {
+        stores.remove(name);
+      }
+      return;
+    }
+    if (facts.node(name).known().isEmpty() || isRefillUndecided(name)) {
+      return;
+    }
+    RecordedServer server =
+        new RecordedServer(pod.get().uid(), pod.get().containers().containerRunId());
+    if (!server.isOtherProcessThan(store.server())) {
+      // The kubelet can report the container later than the server responds.
+      stores.put(name, store.server().container().isEmpty() ? store.withServer(server) : store);
+    } else if (servers.containsKey(name) && inspect(name, store).mayHaveBeenLoaded()) {
+      started.add(name);
+      stores.put(name, presentStore(name));
+    } else {
+      stores.remove(name);
+    }
+  }
+
+  /** The history may drop an emptied store before the pod's next server responds. */
+  private Store withEvidence(String pod, Store store) {
+    Store inHistory = records.history().stores().get(pod);
+    return inHistory != null && inHistory.emptied() && isOfSamePod(inHistory, store)
+        ? store.asEmptied()
+        : store;
+  }
+
+  private static boolean isOfSamePod(Store one, Store other) {
+    return one.server().pod().equals(other.server().pod());
+  }
+
+  /** A PVC that a scale-down has left behind can be used again. */
+  private boolean isDiscarded(String pod, Store store) {
+    return !records.history().stores().containsKey(pod)
+        && ClusterPvcs.of(facts.observed()).all().stream()
+            .noneMatch(pvc -> store.pvcs().containsValue(pvc.object().uid()));
+  }
+
+  /** The server can respond before the pod shows what its init container has done. */
+  private boolean isRefillUndecided(String pod) {
+    return facts
+        .operatorState()
+        .disruption()
+        .refill()
+        .filter(refill -> refill.pod().equals(pod) && refill.isUndecided())
+        .isPresent();
+  }
+
+  private StoreInspection inspect(String pod, Store store) {
+    return new StoreInspection(facts.observed(), facts.operatorState(), records.name(), pod, store);
+  }
+
+  private Store presentStore(String pod) {
+    return Objects.requireNonNull(
+        StoreTracker.presentStores(facts.observed(), records, List.of(pod)).get(pod));
+  }
+
+  private Optional<Report> report() {
+    String identity =
+        started.stream()
+            .map(pod -> Objects.requireNonNull(stores.get(pod)).server())
+            .map(server -> server.pod().text() + " " + server.container().orElse(""))
+            .collect(Collectors.joining("\n"));
+    return started.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Report(List.of(records.name()), started, JsonDigest.of(identity)));
+  }
+}

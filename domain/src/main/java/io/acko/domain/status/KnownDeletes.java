@@ -1,0 +1,32 @@
+package io.acko.domain.status;
+
+import io.acko.domain.json.ImmutableSortedMap;
+import java.util.Collections;
+import java.util.SortedMap;
+
+/**
+ * Where deleted or truncated records of one Aerospike namespace may still be stored.
+ *
+ * @param stores the stores that may have such records, by pod name. Each has the last server that
+ *     was seen on it, and is listed until its pod has started empty
+ * @param counts what each server had counted when a pod started empty, by pod name. A different
+ *     count shows a further delete. It is empty while every pod is in {@code stores}, so that
+ *     deletes cause no status writes
+ */
+public record KnownDeletes(
+    SortedMap<String, Store> stores, SortedMap<String, Long> counts, TruncationReplay replay) {
+  /** No delete is known. */
+  public static final KnownDeletes NONE =
+      new KnownDeletes(
+          Collections.emptySortedMap(), Collections.emptySortedMap(), TruncationReplay.NONE);
+
+  public KnownDeletes {
+    stores = ImmutableSortedMap.copyOf(stores);
+    counts = ImmutableSortedMap.copyOf(counts);
+  }
+
+  /** Returns whether there is nothing to remember. */
+  public boolean isEmpty() {
+    return stores.isEmpty() && counts.isEmpty() && replay.pending().isEmpty();
+  }
+}
