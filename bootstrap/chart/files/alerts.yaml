@@ -172,7 +172,7 @@ spec:
             runbook_url: 'https://github.com/OWNER/REPO/blob/HEAD/bootstrap/docs/reference/alerts.md#aerospikeclusterfailed'
         - alert: AerospikeClusterDegraded
           expr: |-
-            max by (namespace, exported_namespace, name, reason) (acko_cluster_problem{severity="warning",reason!~"PermanentError|ConsecutiveFailures|MemberSplit|NoRoomForNodeLoss|MigrationsHeldTooLong"}) == 1
+            max by (namespace, exported_namespace, name, reason) (acko_cluster_problem{severity="warning",reason!~"PermanentError|ConsecutiveFailures|MemberSplit|NoRoomForNodeLoss|MigrationsHeldTooLong|DeletedRecordsMayHaveReturned"}) == 1
           for: 10m
           labels: {severity: warning}
           annotations:
@@ -196,6 +196,14 @@ spec:
             summary: A pod stays away, and its records lack a replica
             description: 'The other nodes of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} have no room for the records of an absent pod, so another failure can make records unavailable or lose them. Bring the pod back, or add a pod. Run acko status for the details.'
             runbook_url: 'https://github.com/OWNER/REPO/blob/HEAD/bootstrap/docs/reference/alerts.md#aerospikemigrationsheldtoolong'
+        - alert: AerospikeDeletedRecordsMayHaveReturned
+          expr: max by (namespace, exported_namespace, name) (acko_cluster_problem{reason="DeletedRecordsMayHaveReturned"}) == 1
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: Deleted records may have returned
+            description: 'A server of {{ if $labels.exported_namespace }}{{ $labels.exported_namespace }}{{ else }}{{ $labels.namespace }}{{ end }}/{{ $labels.name }} has started from files that may still have deleted records. Run acko status for the command that acknowledges this.'
+            runbook_url: 'https://github.com/OWNER/REPO/blob/HEAD/bootstrap/docs/reference/alerts.md#aerospikedeletedrecordsmayhavereturned'
         - alert: AerospikeDataAtRisk
           expr: max by (namespace, exported_namespace, name) (acko_cluster_problem{reason="NodesLost"}) == 1
           for: 30m

@@ -803,7 +803,10 @@ spec:
                       \ the operator restarts. With Keep, the server reads them again,\
                       \ which can bring deleted records back. With Refill, the pod\
                       \ returns empty and is filled from the other replicas; this\
-                      \ requires a replication factor of at least 2. Defaults to Keep."
+                      \ requires a replication factor of at least 2. Without a value,\
+                      \ the pod keeps its records. An explicit Keep also turns off\
+                      \ the problem DeletedRecordsMayHaveReturned, and the operator\
+                      \ then repeats no truncation."
                     enum:
                     - "Keep"
                     - "Refill"
@@ -6081,6 +6084,113 @@ spec:
                     description: "State that the operator keeps to restart and remove\
                       \ pods safely."
                     properties:
+                      deletes:
+                        description: "Where deleted records may still be stored, and\
+                          \ whether they may have returned."
+                        properties:
+                          namespaces:
+                            additionalProperties:
+                              properties:
+                                counts:
+                                  additionalProperties:
+                                    format: "int64"
+                                    type: "integer"
+                                  description: "What each server had counted when\
+                                    \ a pod started empty, by pod name."
+                                  type: "object"
+                                oldestTruncation:
+                                  description: "Time of the oldest truncation that\
+                                    \ was seen in effect, in milliseconds since 2010."
+                                  format: "int64"
+                                  type: "integer"
+                                pendingTruncations:
+                                  description: "The truncations that the operator\
+                                    \ has yet to apply again."
+                                  items:
+                                    properties:
+                                      namespace:
+                                        description: "The Aerospike namespace."
+                                        type: "string"
+                                      set:
+                                        description: "The set. Absent if the whole\
+                                          \ namespace was truncated."
+                                        type: "string"
+                                      time:
+                                        description: "Older records are removed. The\
+                                          \ unit is milliseconds since 2010."
+                                        format: "date-time"
+                                        type: "integer"
+                                    type: "object"
+                                  type: "array"
+                                startedPods:
+                                  description: "Pods that have started from old files,\
+                                    \ and have not joined the cluster yet."
+                                  items:
+                                    type: "string"
+                                  type: "array"
+                                stores:
+                                  additionalProperties:
+                                    properties:
+                                      container:
+                                        description: "ID of the server container."
+                                        type: "string"
+                                      emptied:
+                                        description: "True if the pod has since started\
+                                          \ without these records."
+                                        type: "boolean"
+                                      failed:
+                                        description: "True if the server has crashed\
+                                          \ or its Kubernetes node is lost."
+                                        type: "boolean"
+                                      file:
+                                        description: "First data file on a PVC, or\
+                                          \ none. Absent if the pod's configuration\
+                                          \ is unknown."
+                                        type: "string"
+                                      node:
+                                        description: "Kubernetes node of the pod."
+                                        type: "string"
+                                      podUID:
+                                        description: "UID of the pod."
+                                        type: "string"
+                                      pvcs:
+                                        additionalProperties:
+                                          type: "string"
+                                        description: "UIDs of the pod's PVCs, by PVC\
+                                          \ name."
+                                        type: "object"
+                                      rejoined:
+                                        description: "ID of a later server container\
+                                          \ that has been seen in a cluster."
+                                        type: "string"
+                                    type: "object"
+                                  description: "The storage that may have deleted\
+                                    \ records, by pod name."
+                                  type: "object"
+                              type: "object"
+                            description: "The Aerospike namespaces with known deletes,\
+                              \ by name."
+                            type: "object"
+                          report:
+                            description: "The starts that may have brought deleted\
+                              \ records back, until you acknowledge them."
+                            properties:
+                              id:
+                                description: "The value that acknowledges this report."
+                                type: "string"
+                              namespaces:
+                                description: "The affected Aerospike namespaces."
+                                items:
+                                  type: "string"
+                                type: "array"
+                              pods:
+                                description: "The pods that have started from old\
+                                  \ files."
+                                items:
+                                  type: "string"
+                                type: "array"
+                            type: "object"
+                        type: "object"
                       dynamicConfig:
                         description: "The dynamic configuration change that is in\
                           \ progress or was rolled back."

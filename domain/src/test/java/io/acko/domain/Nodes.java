@@ -35,6 +35,8 @@ public final class Nodes {
     answers.put("replicas", "test:0,2,8A==,Dw==");
     answers.put("namespaces", "test");
     answers.put("namespace/test", NAMESPACE);
+    answers.put("sets/test", "");
+    answers.put("smd-show:module=truncate", "<empty>");
     answers.put(
         "cluster-stable:size=" + size + ";ignore-migrations=false",
         migrations == 0 ? key : "ERROR:7:unstable cluster");

@@ -18,6 +18,7 @@ import io.acko.domain.aerospike.info.InfoRequest;
 import io.acko.domain.aerospike.info.InfoResponse;
 import io.acko.domain.aerospike.info.InfoResponses;
 import io.acko.domain.aerospike.info.RunningConfig;
+import io.acko.domain.aerospike.info.TruncationCommands;
 import io.acko.domain.failure.Reading;
 import java.time.Duration;
 import java.util.Collections;
@@ -60,7 +61,7 @@ public record NodeInfoQuery(int size) {
         stable(),
         SERVICE_CONFIG,
         NETWORK_CONFIG,
-        InfoCommands.TRUNCATIONS,
+        TruncationCommands.STORED,
         NAMESPACES);
   }
 

@@ -3,8 +3,9 @@ package io.acko.domain.observation;
 import io.acko.domain.aerospike.info.InfoCommands;
 import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.aerospike.info.InfoResponses;
-import io.acko.domain.aerospike.info.Truncation;
+import io.acko.domain.aerospike.info.TruncationCommands;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.status.Truncation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,7 @@ public record ObservedTruncations(List<Truncation> stored, List<Truncation> inEf
   /** Combines the responses of a node. The result is unknown if one of them is. */
   static Reading<ObservedTruncations> of(
       String namespace, InfoResponses first, InfoResponses second) {
-    if (first.reading(InfoCommands.TRUNCATIONS) instanceof Reading.Known(var stored)
+    if (first.reading(TruncationCommands.STORED) instanceof Reading.Known(var stored)
         && second.reading(InfoCommands.namespace(namespace)) instanceof Reading.Known(var whole)
         && second.reading(InfoCommands.sets(namespace)) instanceof Reading.Known(var sets)) {
       List<Truncation> inEffect = new ArrayList<>();

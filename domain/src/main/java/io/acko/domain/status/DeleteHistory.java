@@ -1,6 +1,5 @@
 package io.acko.domain.status;
 
-import io.acko.domain.aerospike.info.Truncation;
 import io.acko.domain.json.ImmutableSortedMap;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.acko.domain.status;
 
-import io.acko.domain.aerospike.info.Truncation;
 import java.util.List;
 import java.util.Optional;
 

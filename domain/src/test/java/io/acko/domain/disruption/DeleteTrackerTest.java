@@ -5,9 +5,6 @@ import static io.acko.domain.disruption.PersistentClusters.replaceWithEmptyPod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.TestCluster;
-import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.aerospike.info.Truncation;
-import io.acko.domain.plan.WriteStep;
 import io.acko.domain.status.DeleteHistory;
 import io.acko.domain.status.KnownDeletes;
 import io.acko.domain.status.Reason;
@@ -18,14 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests when deleted records are reported, and which truncations are applied again. */
+/** Tests when deleted records are reported. */
 class DeleteTrackerTest {
   private static final String POD = "demo-0-1";
   private static final String FILE = "namespace/test/storage-engine.file[0]";
   private static final String DELETES = "namespace/test/client_delete_success";
-  private static final String STORED = "smd-show:module=truncate";
-  private static final String SETS = "sets/test";
-  private static final Truncation TRUNCATION = new Truncation("test", "a", 500);
 
   private final TestCluster cluster = PersistentClusters.stable(3, 2);
   private int clusters;
@@ -142,72 +136,6 @@ class DeleteTrackerTest {
     delete("demo-0-0", 2);
 
     assertThat(history()).isEqualTo(DeleteHistory.NONE);
-  }
-
-  @Test
-  void truncationIsStoredBeforeItIsUndoneAndUntilItIsInEffect() {
-    truncations("test|a=500", 500);
-
-    cluster.pod(POD).restartContainer();
-    assertThat(truncations("test|a=500", 0)).isEmpty();
-    assertThat(history().pendingTruncations()).containsExactly(TRUNCATION);
-
-    assertThat(truncations("test|a=500", 0)).isEqualTo(replayOf(TRUNCATION));
-    assertThat(truncations("<empty>", 0))
-        .as("after the undo alone")
-        .isEqualTo(replayOf(TRUNCATION));
-    assertThat(truncations("test|a=500", 500)).isEmpty();
-    assertThat(history().pendingTruncations()).isEmpty();
-  }
-
-  @Test
-  void newerTruncationOfAClientIsNeverReplacedByTheOlderOne() {
-    truncations("test|a=500", 500);
-    cluster.pod(POD).restartContainer();
-    truncations("test|a=500", 0);
-
-    assertThat(truncations("test|a=700", 0)).isEmpty();
-    assertThat(truncations("test|a=700", 0)).isEqualTo(replayOf(new Truncation("test", "a", 700)));
-  }
-
-  @Test
-  void truncationFromBeforeTheFirstObservedOneIsNotRepeated() {
-    truncations("test=499;test|a=500;other=600", 500);
-
-    cluster.pod(POD).restartContainer();
-    truncations("test=499;test|a=500;other=600", 0);
-
-    assertThat(history().pendingTruncations()).containsExactly(TRUNCATION);
-  }
-
-  @Test
-  void truncationThatOnlyTheReturningServerListsIsNotRepeated() {
-    truncations("test|a=500", 500);
-    cluster.reporting(STORED, "<empty>").reporting(SETS, "ns=test:set=a:truncate_lut=0;");
-
-    cluster.pod(POD).restartContainer().responses().set(STORED, "test|a=500");
-    cluster.reconcile();
-    truncations("<empty>", 0);
-
-    assertThat(history().pendingTruncations()).isEmpty();
-    assertThat(truncations("<empty>", 0)).isEmpty();
-  }
-
-  /** Lets every server report this state, and returns the commands of the next reconcile. */
-  private List<AdminCommand> truncations(String stored, long inEffect) {
-    cluster
-        .reporting(STORED, stored)
-        .reporting(SETS, "ns=test:set=a:truncate_lut=" + inEffect + ";");
-    return cluster.reconcile().plan().steps().stream()
-        .filter(WriteStep.SendInfoCommands.class::isInstance)
-        .flatMap(step -> ((WriteStep.SendInfoCommands) step).commands().stream())
-        .filter(command -> command.command().text().startsWith("truncate"))
-        .toList();
-  }
-
-  private static List<AdminCommand> replayOf(Truncation truncation) {
-    return List.of(
-        new AdminCommand.UndoTruncation(truncation), new AdminCommand.Truncate(truncation));
   }
 
   private void delete(String pod, int count) {

@@ -118,6 +118,7 @@ class NodeInfoQueryTest {
     "service-clear-std, endpoints",
     "partition-generation, migrations.partitionGeneration",
     "cluster-stable:size=3;ignore-migrations=false, membership.stability",
+    "smd-show:module=truncate, test.storage.contents.truncations",
     "namespaces, namespaces"
   })
   void failedCommandAffectsOnlyItsValue(String command, String fact) {

@@ -1,6 +1,7 @@
 package io.acko.domain.aerospike.info;
 
 import io.acko.domain.api.Provisional;
+import io.acko.domain.status.Truncation;
 import java.util.List;
 
 /** A command that changes the state of a running server, until the server restarts. */
@@ -83,9 +84,8 @@ public sealed interface AdminCommand {
           new InfoCommand<>(
               InfoText.of("eviction-reset:namespace=%s", namespace), InfoValueParser::ok);
       case CorrectMinClusterSize(int size) -> setMinClusterSize(size).command();
-      case UndoTruncation(Truncation one) ->
-          new InfoCommand<>(one.undoCommand(), InfoValueParser::ok);
-      case Truncate(Truncation one) -> new InfoCommand<>(one.command(), InfoValueParser::ok);
+      case UndoTruncation(Truncation one) -> TruncationCommands.undo(one);
+      case Truncate(Truncation one) -> TruncationCommands.apply(one);
       case Recluster _ -> InfoCommands.RECLUSTER;
     };
   }

@@ -55,10 +55,6 @@ public final class InfoCommands {
   public static final InfoCommand<OkResponse> RECLUSTER =
       new InfoCommand<>(InfoText.of("recluster:"), InfoValueParser::ok);
 
-  /** The truncations of all namespaces in the node's system metadata. */
-  public static final InfoCommand<List<Truncation>> TRUNCATIONS =
-      new InfoCommand<>(InfoText.of("smd-show:module=truncate"), Truncation::readStored);
-
   /** Matches a set whose time of truncation ({@code truncate_lut}) is not 0. */
   private static final Pattern TRUNCATED = Pattern.compile(":truncate_lut=[1-9]");
 

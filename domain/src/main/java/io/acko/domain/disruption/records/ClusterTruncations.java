@@ -1,10 +1,10 @@
 package io.acko.domain.disruption.records;
 
-import io.acko.domain.aerospike.info.Truncation;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedContents;
 import io.acko.domain.observation.ObservedTruncations;
+import io.acko.domain.status.Truncation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.acko.domain.disruption.tracking;
 
-import io.acko.domain.aerospike.info.Truncation;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.records.NamespaceRecords;
@@ -16,6 +15,7 @@ import io.acko.domain.status.DeleteHistory.Report;
 import io.acko.domain.status.KnownDeletes;
 import io.acko.domain.status.RecordedServer;
 import io.acko.domain.status.Store;
+import io.acko.domain.status.Truncation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

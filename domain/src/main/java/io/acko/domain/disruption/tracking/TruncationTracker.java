@@ -1,8 +1,8 @@
 package io.acko.domain.disruption.tracking;
 
-import io.acko.domain.aerospike.info.Truncation;
 import io.acko.domain.disruption.records.ClusterTruncations;
 import io.acko.domain.disruption.records.NamespaceReports;
+import io.acko.domain.status.Truncation;
 import io.acko.domain.status.TruncationReplay;
 import java.util.Comparator;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.acko.domain.policy.runtime;
 
 import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.aerospike.info.Truncation;
 import io.acko.domain.disruption.records.ClusterTruncations;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.status.Truncation;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,5 @@
 package io.acko.adapters.crd.mapping;
 
-import io.acko.domain.aerospike.info.Truncation;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenCause;
@@ -59,6 +58,7 @@ import io.acko.domain.status.RestartReason;
 import io.acko.domain.status.ScaleDownRollback;
 import io.acko.domain.status.StableClusterSnapshot;
 import io.acko.domain.status.Store;
+import io.acko.domain.status.Truncation;
 import io.acko.domain.status.TruncationReplay;
 import java.math.BigDecimal;
 import java.math.BigInteger;

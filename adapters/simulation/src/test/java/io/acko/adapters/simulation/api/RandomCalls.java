@@ -121,6 +121,7 @@ final class RandomCalls {
   private List<Call> changes() {
     return List.of(
         new Call("writeRecords", () -> cluster.writeRecords(random.nextInt(30))),
+        new Call("deleteRecords", () -> cluster.deleteRecords(random.nextInt(50))),
         new Call("fill", () -> cluster.fill(oneOf(List.of(0.001, 0.3, 0.45, 0.55, 0.65, 1.0)))),
         new Call("startTraffic", cluster::startTraffic),
         new Call("patch", () -> cluster.patch("spec: {" + patch() + "}")),
@@ -220,6 +221,7 @@ final class RandomCalls {
         new Call("events", () -> cluster.events("PermanentError")),
         new Call("pods", cluster::pods),
         new Call("records", cluster::records),
+        new Call("deletes", cluster::deletes),
         new Call("apiWrites", cluster::apiWrites),
         new Call("elapsed", cluster::elapsed),
         new Call("timeline", cluster::timeline));

@@ -4,9 +4,9 @@ import static io.acko.domain.json.ImmutableSortedMap.mapValues;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.adapters.crd.model.status.NamespaceHistoryStatus.StoreStatus;
-import io.acko.domain.aerospike.info.Truncation;
 import io.acko.domain.status.DeleteHistory;
 import io.acko.domain.status.KnownDeletes;
+import io.acko.domain.status.Truncation;
 import io.acko.domain.status.TruncationReplay;
 import java.util.List;
 import java.util.Map;

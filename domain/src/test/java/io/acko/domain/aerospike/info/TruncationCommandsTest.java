@@ -2,6 +2,7 @@ package io.acko.domain.aerospike.info;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.status.Truncation;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -9,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TruncationTest {
+class TruncationCommandsTest {
   @Test
   void readsTheStoredTruncations() {
     assertThat(stored("<empty>")).hasValue(List.of());
@@ -38,6 +39,6 @@ class TruncationTest {
   }
 
   private static Optional<List<Truncation>> stored(String response) {
-    return InfoCommands.TRUNCATIONS.read(response).reading().known();
+    return TruncationCommands.STORED.read(response).reading().known();
   }
 }
