@@ -215,6 +215,7 @@ public final class DataAtRiskOracle implements Oracle, MeshListener {
             .toList();
     List<String> missing =
         records.stream()
+            .filter(key -> !client.mayBeAbsent(key))
             .filter(key -> read(servers, key) instanceof Read.NotFound)
             .filter(key -> read(ignored, key) instanceof Read.NotFound)
             .toList();

@@ -27,6 +27,7 @@ final class RandomCalls {
               "call start\\(\\)",
               "call this method before start\\(\\)",
               "^(\\S+:\\d+: )?spec\\.\\S+: ",
+              "or call writeRecords first$",
               "^pod '.*' does not exist",
               "^'.*' is not a pod with a running server",
               "^'.*' is neither a Kubernetes node nor a scheduled pod",

@@ -71,6 +71,11 @@ public final class SimulatedClient {
         .orElseGet(() -> new Read.Unavailable("no server takes clients"));
   }
 
+  /** Returns whether the client has deleted the key, may have done so, or does not track it. */
+  public boolean mayBeAbsent(String key) {
+    return writeLog.allows(key, Optional.empty());
+  }
+
   /** Returns the number of keys with an acknowledged write. */
   public long acknowledged() {
     return writeLog.acknowledged();
@@ -101,7 +106,7 @@ public final class SimulatedClient {
         .flatMap(
             result ->
                 result instanceof AuditResult.Kept(String key) ? Stream.of(key) : Stream.empty())
-        .filter(key -> !writeLog.allows(key, Optional.empty()))
+        .filter(key -> !mayBeAbsent(key))
         .toList();
   }
 
