@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Determines whether the records still fit after one change, such as the removal of a pod.
@@ -143,19 +145,18 @@ public record Assessment(
    * are none. The Kubernetes nodes are not considered.
    */
   public List<String> remedies() {
-    return remedies(SchedulingRoom.UNKNOWN);
-  }
-
-  private List<String> remedies(SchedulingRoom room) {
-    return new Remedies(this, room).find().stream().map(Remedy::text).toList();
+    return new Remedies(this, SchedulingRoom.UNKNOWN).find().stream().map(Remedy::text).toList();
   }
 
   /** Returns the remedies that suit the Kubernetes nodes, as one clause. */
   public String advice(SchedulingRoom room) {
-    List<String> remedies = remedies(room);
+    return clause(new Remedies(this, room).find());
+  }
+
+  private static String clause(List<Remedy> remedies) {
     return remedies.isEmpty()
         ? "neither a higher limit nor more pods would be enough, so add storage"
-        : String.join(", or ", remedies);
+        : remedies.stream().map(Remedy::text).collect(Collectors.joining(", or "));
   }
 
   /**
@@ -165,9 +166,14 @@ public record Assessment(
    * @param specified gives a node the limits of the spec
    * @param restartsFirst whether the pods can restart before this change, which larger storage and
    *     more memory require
+   * @param isRestarted whether a pod ever restarts for an edit. The pods of a removed rack do not
    */
   public String advice(
-      SchedulingRoom room, int size, UnaryOperator<NodeCapacity> specified, boolean restartsFirst) {
+      SchedulingRoom room,
+      int size,
+      UnaryOperator<NodeCapacity> specified,
+      boolean restartsFirst,
+      Predicate<String> isRestarted) {
     int added = change == Change.REMOVAL ? 0 : Math.max(0, size - before.layout().nodes().size());
     boolean restarts = restartsFirst && (change == Change.START || before.allowsRestart());
     UnaryOperator<Layout> withRoom =
@@ -186,7 +192,7 @@ public record Assessment(
             withRoom.apply(after));
     return later.breaches().isEmpty()
         ? "the spec already has enough room for this, once all its pods run and have its settings"
-        : later.advice(room);
+        : clause(new Remedies(later, room, isRestarted).find());
   }
 
   /** Returns the part of a message that states when the breach would occur. */

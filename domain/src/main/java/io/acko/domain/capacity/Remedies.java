@@ -46,11 +46,20 @@ final class Remedies {
   private final Assessment assessment;
   private final List<Usage> breaches;
   private final SchedulingRoom room;
+  private final Predicate<String> isRestarted;
 
   /** Settings with their new values, and the layout that has them. */
   private record Edit(List<Value> values, Layout layout) {}
 
   Remedies(Assessment assessment, SchedulingRoom room) {
+    this(assessment, room, _ -> true);
+  }
+
+  /**
+   * @param isRestarted whether a pod ever restarts for an edit, and so gets larger storage
+   */
+  Remedies(Assessment assessment, SchedulingRoom room, Predicate<String> isRestarted) {
+    this.isRestarted = isRestarted;
     this.room = room;
     this.measured = assessment.before();
     this.assessment = assessment.grownBy(RESERVE);
@@ -107,7 +116,7 @@ final class Remedies {
       return List.of(reset);
     }
 
-    return new Remedies(afterReset, room)
+    return new Remedies(afterReset, room, isRestarted)
         .find().stream()
             .filter(remedy -> remedy.kind() != Remedy.Kind.WAIT)
             .map(remedy -> remedy.followedBy(reset))
@@ -434,7 +443,8 @@ final class Remedies {
         || assessment.change() == Assessment.Change.LIMITS) {
       return true;
     }
-    return assessment.before().allowsRestart();
+    return assessment.before().allowsRestart()
+        && breaches.stream().map(Usage::pod).allMatch(isRestarted);
   }
 
   private Remedy settingChange(List<Value> values) {

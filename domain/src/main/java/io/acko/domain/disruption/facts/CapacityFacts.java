@@ -85,7 +85,8 @@ public final class CapacityFacts {
                 .flatMap(pod -> requested.rack(pod.rack()))
                 .map(rack -> node.asSpecified(requested, rack, resource.names()))
                 .orElse(node),
-        /* restartsFirst= */ context.effect().returns() != Effect.Returns.AS_SPECIFIED);
+        /* restartsFirst= */ context.effect().returns() != Effect.Returns.AS_SPECIFIED,
+        name -> context.pod(name).stream().allMatch(pod -> requested.rack(pod.rack()).isPresent()));
   }
 
   public ClusterCapacity cluster() {

@@ -35,7 +35,8 @@ public final class ReturnReportOracle implements Oracle {
   /** Records that a starting server has loaded deleted records. */
   void loadedDeletedRecords(Server server) {
     KnownDeletes known = history().namespaces().getOrDefault(NAMESPACE, KnownDeletes.NONE);
-    if (server.startParameters().names().stream().anyMatch(known.stores()::containsKey)) {
+    if (server.startParameters().names().stream()
+        .anyMatch(name -> known.stores().containsKey(name))) {
       unreported.add(server);
       forgetReported();
     }
