@@ -281,11 +281,13 @@ public final class PermanentFailureOracle implements Oracle {
   }
 
   /**
-   * Returns whether the command corrects the minimum cluster size, or requests a hold (pause) of
-   * migrations. Both protect the records, so an open breaker allows them.
+   * Returns whether the command corrects the minimum cluster size, repeats a truncation, or
+   * requests a hold (pause) of migrations. All protect the records, so an open breaker allows them.
    */
   private static boolean protectsRecords(AdminCommand command) {
     return command instanceof AdminCommand.CorrectMinClusterSize
+        || command instanceof AdminCommand.UndoTruncation
+        || command instanceof AdminCommand.Truncate
         || IntStream.rangeClosed(2, ClusterSpec.MAX_SIZE)
             .anyMatch(size -> MigrationRequest.holdUntil(size).command().equals(command));
   }

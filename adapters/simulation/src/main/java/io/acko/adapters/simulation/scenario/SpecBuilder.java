@@ -50,6 +50,7 @@ public final class SpecBuilder {
   private int rackInEmptyZone;
   private int maxIgnorablePods;
   private boolean refill;
+  private boolean keep;
   private boolean canary;
   private boolean expiration;
   private boolean byGeneration;
@@ -289,6 +290,14 @@ public final class SpecBuilder {
     return this;
   }
 
+  /**
+   * Sets whether {@code onPlannedRestart} is explicitly {@code Keep} unless it is {@code Refill}.
+   */
+  public SpecBuilder keep(boolean on) {
+    keep = on;
+    return this;
+  }
+
   /** Sets whether data is stored on PVCs instead of in memory. */
   public SpecBuilder pvcs(boolean on) {
     pvcs = on;
@@ -430,7 +439,9 @@ public final class SpecBuilder {
                 .putText("migrationSpeed", migrationSpeed)
                 .putText(
                     "onPlannedRestart",
-                    Optional.of("Refill").filter(_ -> refill && !hasOneReplica()))
+                    Optional.of("Refill")
+                        .filter(_ -> refill && !hasOneReplica())
+                        .or(() -> Optional.of("Keep").filter(_ -> keep)))
                 .put("preflight", Optional.of(JsonValue.of(false)).filter(_ -> !preflight))
                 .build())
         .build();

@@ -53,6 +53,7 @@ class ReturningRecordsTest {
 
   @Test
   void podThatReturnsTooFullStopsTheUpgradeUntilTheCommandInTheStatusIsRun() {
+    cluster.spec().keep(true);
     start();
     write("kept", 33);
     write("old", 22);
@@ -82,8 +83,25 @@ class ReturningRecordsTest {
   }
 
   @Test
+  void upgradeFinishesByItselfIfTheOperatorRepeatsTheTruncation() {
+    start();
+    write("kept", 33);
+    write("old", 22);
+    truncate("old");
+    write("new", 22);
+    List<String> before = cluster.podUids();
+
+    upgrade();
+    cluster.awaitReady();
+
+    assertThat(cluster.podUids()).doesNotContainAnyElementsOf(before);
+    assertThat(cluster.client().missing()).isZero();
+  }
+
+  @Test
   void oneEditOfTheSettingsIsEnoughIfNoPodCanBeAdded() {
     String onePodPerNode = "{\"spec\":{\"podSpec\":{\"multiPodPerHost\":false}}}";
+    cluster.spec().keep(true);
     cluster.env().kubernetes().setNodes(List.of("host-a", "host-b", "host-c"));
     start();
     write("kept", 33);
