@@ -540,6 +540,13 @@ public enum PersistedKey {
       Writer.OPERATOR,
       "Present while a restart with refill is due. It makes a new pod wait for the "
           + "annotation acko.io/refill-command."),
+  SURPLUS_NAMESPACES(
+      Kind.CONFIG_MAP_KEY,
+      "surplus-namespaces",
+      "a rack's ConfigMap",
+      Writer.OPERATOR,
+      "The Aerospike namespaces in which a pod starts empty, if the running servers prove that "
+          + "they hold every replica without it."),
   MIGRATION_HOLD_ENTRY(
       Kind.CONFIG_MAP_KEY,
       "migration-hold",
@@ -617,6 +624,33 @@ public enum PersistedKey {
       Writer.SERVER_CONTAINER,
       "The suffix of an empty file beside a data file that is still being filled. It passes that "
           + "fact on to the next pod."),
+  WITNESS(
+      Kind.POD_FILE,
+      ".acko-witness",
+      "the directory of a data file",
+      Writer.SERVER_CONTAINER,
+      "The suffix of a file that lists the other servers of the last stable cluster. Without it, "
+          + "the pod keeps its records at its next start."),
+  EMPTIED_DATA_FILE(
+      Kind.POD_FILE,
+      ".acko-emptied",
+      "the directory of a data file",
+      Writer.SERVER_CONTAINER,
+      "The suffix of an empty file beside a data file whose records were surplus. It exists until "
+          + "a server has opened the emptied file."),
+  AWAITING_COPIES(
+      Kind.POD_FILE,
+      "/etc/aerospike/awaiting-copies",
+      "a pod",
+      Writer.SERVER_CONTAINER,
+      "Shows the startup probe that the pod waits for the other servers to copy its records."),
+  EMPTIED_NAMESPACES(
+      Kind.POD_FILE,
+      "/etc/aerospike/emptied-namespaces",
+      "a pod",
+      Writer.SERVER_CONTAINER,
+      "The Aerospike namespaces that the present server has started empty, because their records "
+          + "were surplus."),
   CONF_USED(
       Kind.POD_FILE,
       "/etc/aerospike/aerospike.conf.used",

@@ -22,7 +22,8 @@ import java.util.Map;
  *   <li>{@code agent} reads the current request from the server every second. The header of the
  *       script describes its states and the protocol.
  *   <li>{@code leave} is the {@code preStop} hook. If holds are enabled for the pod, it runs {@code
- *       hold} for each other Aerospike node. Otherwise it ends at once.
+ *       hold} for each other Aerospike node. It also lets the {@link SurplusScript} record the
+ *       cluster.
  *   <li>{@code hold HOST N} and {@code slow-down HOST} send a request to another Aerospike node: to
  *       hold migrations until the cluster has N nodes again, or to return to the normal speed.
  *   <li>{@code await-fill [MINIMUM]} runs beside a server that has started without its records.
@@ -85,6 +86,7 @@ public final class MigrationAgent {
                   Map.entry("ADMIN_PORT_VARIABLE", AdminPort.VARIABLE),
                   Map.entry("STATE_FILE", STATE_FILE),
                   Map.entry("SCRIPT_VARIABLE", VARIABLE),
+                  Map.entry("SURPLUS_VARIABLE", SurplusScript.VARIABLE),
                   Map.entry("ANNOTATION_FILE", DIRECTORY + "/" + FILE),
                   Map.entry("CONFIG_MAP_KEY", StartupFiles.MIGRATION_HOLD),
                   Map.entry("INFO_FUNCTION", ShellScript.INFO_FUNCTION),

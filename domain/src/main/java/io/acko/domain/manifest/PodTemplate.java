@@ -246,6 +246,7 @@ public record PodTemplate(
                 POD_NAME,
                 env(ServerProbes.VARIABLE, ServerProbes.SCRIPT),
                 env(MigrationAgent.VARIABLE, MigrationAgent.SCRIPT),
+                env(SurplusScript.VARIABLE, SurplusScript.TEXT),
                 env(MigrationAgent.PORT_VARIABLE, String.valueOf(port))));
     Optional<Integer> admin = adminPort();
     if (admin.isPresent()) {

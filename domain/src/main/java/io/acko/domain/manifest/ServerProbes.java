@@ -8,6 +8,8 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.PodSettings.Probes;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -109,14 +111,17 @@ public final class ServerProbes {
     long allowed =
         timing.integer("periodSeconds").orElse(0)
             * (timing.integer("failureThreshold").orElse(1) - 1L);
-    return run(
-        "startup",
-        port,
-        timing,
-        JOINED_FILE,
-        SEEDS_FILE,
-        names.podAddress(""),
-        String.valueOf(Math.min(MAX_JOIN_WAIT.toSeconds(), allowed / 2)));
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                JOINED_FILE,
+                SEEDS_FILE,
+                names.podAddress(""),
+                String.valueOf(Math.min(MAX_JOIN_WAIT.toSeconds(), allowed / 2))));
+    if (tuning.startup().has("failureThreshold")) {
+      arguments.add(SurplusScript.WAITING_FILE);
+    }
+    return run("startup", port, timing, arguments.toArray(String[]::new));
   }
 
   /**

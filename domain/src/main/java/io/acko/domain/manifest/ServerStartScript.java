@@ -6,14 +6,16 @@ import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.StartFailures;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.state.storage.SurplusRecords;
 import java.util.List;
 import java.util.Map;
 
 /**
- * The command of the server container. It raises the limit of open files, waits for the members if
- * the pod lacks current records, and updates the configuration file. It then locks the data files,
- * runs the server and the {@link MigrationAgent}, and writes the cause of a server failure to the
- * termination message. {@link PodProblem} parses that message.
+ * The command of the server container. It raises the limit of open files, runs the {@link
+ * SurplusScript}, waits for the members if the pod lacks current records, and updates the
+ * configuration file. It then locks the data files, runs the server and the {@link MigrationAgent},
+ * and writes the cause of a server failure to the termination message. {@link PodProblem} parses
+ * that message.
  */
 final class ServerStartScript {
   /**
@@ -31,6 +33,11 @@ final class ServerStartScript {
                   Map.entry("AGENT_STATE_FILE", MigrationAgent.STATE_FILE),
                   Map.entry("UNFILLED_FILE", MigrationAgent.UNFILLED_FILE),
                   Map.entry("UNFILLED_SUFFIX", PersistedKey.UNFILLED_DATA_FILE.key()),
+                  Map.entry("SURPLUS_VARIABLE", SurplusScript.VARIABLE),
+                  Map.entry("WAITING_FILE", SurplusScript.WAITING_FILE),
+                  Map.entry("EMPTIED_FILE", SurplusScript.EMPTIED_FILE),
+                  Map.entry("EMPTIED_SUFFIX", PersistedKey.EMPTIED_DATA_FILE.key()),
+                  Map.entry("EMPTIED_SETTING", SurplusRecords.MARKER),
                   Map.entry("JOINED_FILE", ServerProbes.JOINED_FILE),
                   Map.entry("MINIMUM_KEY", StartupFiles.MIN_CLUSTER_SIZE),
                   Map.entry("MEMBERS_KEY", StartupFiles.MEMBERS),

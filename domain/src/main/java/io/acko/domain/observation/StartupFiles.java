@@ -79,6 +79,12 @@ public final class StartupFiles {
   public static final Duration REFILL_TIMEOUT = Duration.ofMinutes(5);
 
   /**
+   * One line per Aerospike namespace in which a pod may wait until the other servers have copied
+   * its records, and may then start empty.
+   */
+  public static final String SURPLUS_NAMESPACES = PersistedKey.SURPLUS_NAMESPACES.key();
+
+  /**
    * The value of the annotation {@code acko.io/migration-hold}, for a pod that does not have the
    * annotation yet. It sets how long migrations are held (paused) when a pod leaves.
    */

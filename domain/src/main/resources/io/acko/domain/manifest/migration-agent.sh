@@ -99,7 +99,10 @@ __AWAIT_FILL_FUNCTION__
 read_timeout=2
 case $0 in
   await-fill) await_fill "$1"; exit ;;
-  leave) leave; exit 0 ;;
+  leave)
+    # The cluster may have become stable less than a second ago.
+    timeout __HOOK_SECONDS__ bash -c 'eval "$__SURPLUS_VARIABLE__"' record &
+    leave; wait; exit 0 ;;
   hold) request_hold "$1" "$2"; exit ;;
   slow-down) connect "$1" "$port" && read_settings && requests_speed && set_limit "$restore"; exit ;;
 esac

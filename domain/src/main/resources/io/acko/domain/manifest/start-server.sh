@@ -20,6 +20,7 @@ find_missing_path() {
     # If the path cannot be read, the server starts and reports the cause.
     if [[ -d ${path%/*} && ! -x ${path%/*} ]]; then continue; fi
     if [ -e "$path$unfilled_suffix" ]; then partly_filled=$path; fi
+    if [ -e "$path"__EMPTIED_SUFFIX__ ]; then continue; fi
     # The server's header does not begin with a zero byte, but a blank device does.
     if [[ ! -b $path && ! -s $path ]] || { IFS= read -r -d '' -n 1 byte < "$path" && [ -z "$byte" ]; }; then
       missing=$path
@@ -48,12 +49,17 @@ if [ -n "$unfilled_path" ]; then
   echo "$unfilled_path$unfilled_suffix" > "$unfilled"
   [ -b "$unfilled_path" ] || true > "$unfilled_path$unfilled_suffix"
 fi 2>/dev/null
+# Surplus records must not be loaded, because the deleted ones among them would return.
+trap 'exit 143' TERM INT
+rm -f __EMPTIED_FILE__ __WAITING_FILE__
+bash -c 'eval "$__SURPLUS_VARIABLE__"' decide &
+wait $!
+rm -f __WAITING_FILE__
 # The cluster may have recovered without this pod since its init container ran. Its records are then
 # outdated, so it waits for the members like a pod without records.
 if [ -n "$missing" ] || { [ -e /configmap/__MEMBERS_KEY__ ] && ! is_member; }; then
   reason=outdated
   if [ -n "$missing" ]; then reason=emptied; fi
-  trap 'exit 143' TERM INT
   bash /configmap/aerospike-init.sh "$reason" &
   wait $! || exit
 fi
@@ -160,6 +166,12 @@ print_changed_file() {
 # On a full disk, the file stays as it is.
 print_changed_file < "$conf" > "$conf.new" && mv "$conf.new" "$conf"
 true > "$conf.used"
+# A setting tells the operator which namespaces start empty. It must not reach the next start.
+if [ -s __EMPTIED_FILE__ ]; then
+  new_lines=() replaced=()
+  while read -r name; do replace "namespace/$name/storage-engine" __EMPTIED_SETTING__ 1; done < __EMPTIED_FILE__
+  print_changed_file < "$conf" > "$conf.emptied" && set -- "$@" --config-file "$conf.emptied"
+fi
 
 __LOCK_FUNCTION__
 # The server takes no lock itself, so two pods whose volumes lead to one directory would overwrite
@@ -224,6 +236,8 @@ rm -f "__AGENT_STATE_FILE__"
   until bash -c 'eval "$__AGENT_VARIABLE__"' agent & wait $!; do sleep 1; done
 ) 2>/dev/null &
 helpers=("$!")
+bash -c 'eval "$__SURPLUS_VARIABLE__"' watch 2>/dev/null &
+helpers+=("$!")
 if [ -e "$unfilled" ]; then
   bash -c 'eval "$__AGENT_VARIABLE__"' await-fill "$raised" 2>/dev/null &
   helpers+=("$!")

@@ -68,11 +68,25 @@ public final class MigrationHold {
     if (cluster.holds() != HoldSupport.AVAILABLE) {
       return Duration.ZERO;
     }
-    ClusterCapacity judged = withReserve(observed, cluster);
-    boolean copyFits =
-        judged.layout().nodes().stream()
-            .allMatch(node -> judged.whileAway(List.of(node.pod())).breaches().isEmpty());
-    return copyFits ? Duration.ZERO : observed.spec().lifecycle().migrations().holdLimit();
+    return copyFits(withReserve(observed, cluster))
+        ? Duration.ZERO
+        : observed.spec().lifecycle().migrations().holdLimit();
+  }
+
+  /**
+   * Returns whether the other nodes have room for the records of any one pod; empty while the usage
+   * is unknown or changes with a migration.
+   *
+   * @param didFit the last answer, which small changes of the usage do not change
+   */
+  public static Optional<Boolean> copyFits(SafetyContext context, boolean didFit) {
+    return measureIfSettled(context)
+        .map(cluster -> copyFits(cluster.grownBy(didFit ? GROWTH_TO_BEGIN : GROWTH_TO_KEEP)));
+  }
+
+  private static boolean copyFits(ClusterCapacity cluster) {
+    return cluster.layout().nodes().stream()
+        .allMatch(node -> cluster.whileAway(List.of(node.pod())).breaches().isEmpty());
   }
 
   /** Returns how long the running pods have been told to hold; zero for no hold. */

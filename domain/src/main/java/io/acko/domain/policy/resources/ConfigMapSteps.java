@@ -50,6 +50,7 @@ final class ConfigMapSteps {
         PlannedRefills.isDue(context.observed(), context.operatorState())
             ? JsonObject.of(StartupFiles.REFILL_DUE, "true")
             : JsonObject.EMPTY;
+    JsonObject surplus = SurplusFile.of(context);
     MembershipFiles membership = new MembershipFiles(context);
     Duration deadline = MigrationHold.desired(context.safety());
     JsonObject hold =
@@ -80,6 +81,7 @@ final class ConfigMapSteps {
                   .overlaidBy(copied.map(ConfigMapSteps::emptiedEntries).orElse(JsonObject.EMPTY))
                   .overlaidBy(new EarlierConfigurationFiles(context, rack).desired().data())
                   .overlaidBy(refillDue)
+                  .overlaidBy(surplus)
                   .overlaidBy(membership.of(rack.id()))
                   .overlaidBy(hold));
       steps.addAll(context.apply(context.cache().get(configMap)));
@@ -97,7 +99,10 @@ final class ConfigMapSteps {
     return JsonObject.ofTexts(
         Stream.concat(
                 MembershipFiles.KEYS.stream(),
-                Stream.of(StartupFiles.REFILL_DUE, StartupFiles.MIGRATION_HOLD))
+                Stream.of(
+                    StartupFiles.REFILL_DUE,
+                    StartupFiles.SURPLUS_NAMESPACES,
+                    StartupFiles.MIGRATION_HOLD))
             .filter(key -> rack.observed().configMapEntry(rack.id(), key).isPresent())
             .collect(Collectors.toMap(key -> key, _ -> "")));
   }

@@ -90,6 +90,7 @@ public final class MinClusterSizePolicy {
     EarlierConfigurationFiles earlier =
         new EarlierConfigurationFiles(context, context.resource().rack(rack));
     data = data.overlaidBy(earlier.withoutCancelledRestarts().data());
+    data = data.without(StartupFiles.SURPLUS_NAMESPACES).overlaidBy(SurplusFile.of(context));
     return data.equals(configMap.body().map("data"))
         ? Optional.empty()
         : Optional.of(context.replaceData(configMap, rack, data));

@@ -17,6 +17,7 @@ import io.acko.domain.policy.preflight.SuccessorCheck;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.state.storage.NamespaceStorage;
+import io.acko.domain.state.storage.SurplusRecords;
 import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
@@ -273,7 +274,9 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
    */
   private int batch(RackStatefulSet set) {
     int requested = observed.spec().restartBatch().map(share -> share.of(set.replicas())).orElse(1);
-    return hasUpdatedPod(set) && due.stream().noneMatch(pod -> refills(pod) || getsNewStorage(pod))
+    return hasUpdatedPod(set)
+            && SurplusRecords.allowed(observed).isEmpty()
+            && due.stream().noneMatch(pod -> refills(pod) || getsNewStorage(pod))
         ? Math.max(1, Math.min(requested, NodeFailureTolerance.maxNodesDown(observed)))
         : 1;
   }

@@ -12,6 +12,7 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.storage.SurplusRecords;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.Reason;
 import io.acko.domain.status.Refill;
@@ -92,16 +93,20 @@ public final class MigrationSpeedPolicy implements ReconcilePolicy {
   /**
    * Returns whether a planned change waits for the current migrations. Normally a change waits for
    * migrations only once all pods are back, because copies made while a pod is away are dropped
-   * again. The exception is a refill, in which the pod waits for those copies before it empties its
-   * storage.
+   * again. The exception is a pod that waits for those copies before it empties its storage.
    */
   private static boolean isAwaited(ReconcileContext context) {
     DisruptionState state = context.operatorState().disruption();
     List<String> members = context.safety().members();
-    int awaitingRefill = state.refill().filter(Refill::awaitsMigrations).isPresent() ? 1 : 0;
+    boolean awaitsRefill = state.refill().filter(Refill::awaitsMigrations).isPresent();
+    boolean mayAwaitCopies = !SurplusRecords.allowed(context.observed()).isEmpty();
     return isPlanned(context, state)
-        && context.safety().nodes().stream()
-            .allMatch(node -> node.membership().size().is(members.size() - awaitingRefill));
+        && (((awaitsRefill || mayAwaitCopies) && haveSize(context, members.size() - 1))
+            || (!awaitsRefill && haveSize(context, members.size())));
+  }
+
+  private static boolean haveSize(ReconcileContext context, int size) {
+    return context.safety().nodes().stream().allMatch(node -> node.membership().size().is(size));
   }
 
   /**

@@ -4,6 +4,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.state.storage.SurplusRecords;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.state.topology.RemovedMembers;
 import io.acko.domain.status.Member;
@@ -53,6 +54,12 @@ final class PodProblems {
     return problem.reason() == Reason.MEMBER_SPLIT;
   }
 
+  private static String returning(ObservedCluster observed, String pod) {
+    return observed.pod(pod).filter(one -> SurplusRecords.mayAwaitCopies(observed, one)).isPresent()
+        ? "it " + SurplusRecords.WAITING
+        : "its server runs again, and is loading its data or rejoining";
+  }
+
   private static Optional<Problem> missing(StatusInput input, String pod, Member member) {
     if (!member.isMissing()) {
       return Optional.empty();
@@ -66,7 +73,7 @@ final class PodProblems {
               case UNREACHABLE -> "does not respond to the operator";
               case LEFT ->
                   input.observed().pod(pod).filter(ObservedPod::isServerStarted).isPresent()
-                      ? "has left the Aerospike cluster; its server runs again, and is loading its data or rejoining"
+                      ? "has left the Aerospike cluster; " + returning(input.observed(), pod)
                       : "has left the Aerospike cluster, because its pod or its server stopped";
               case SPLIT -> "is not in one Aerospike cluster with the majority of the nodes";
             };

@@ -6,6 +6,7 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.OnDemandOperation;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.status.OperationState;
+import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -16,8 +17,9 @@ import java.util.stream.Stream;
  * deletes only a record's index entry, and rebuilds the index from its files at every start.
  *
  * <p>A namespace is "at risk" if a restarted pod may read its old files. This class reports no risk
- * if the user has requested a refill, in which the pod starts empty and gets its records from the
- * other nodes. Deleted records can still return if that refill is skipped or abandoned.
+ * if the pod's records will be surplus, or if the user has requested a refill. In both cases the
+ * pod starts empty and gets its records from the other nodes. Deleted records can still return if
+ * the pod has to keep its storage after all.
  *
  * <p>The servers' counters show whether there were deletes. A restart resets those counters, but it
  * also brings the earlier deleted records back, so the operator needs no history of its own.
@@ -90,7 +92,15 @@ public final class DeletedRecords {
             .filter(NamespaceStorage::canRestoreDeletedRecords)
             .map(NamespaceStorage::name)
             .filter(selected)
+            .filter(name -> !startsEmpty(observed, name))
             .distinct()
             .toList();
+  }
+
+  /** A pod of an older operator version has recorded nothing with which to prove a surplus. */
+  private static boolean startsEmpty(ObservedCluster observed, String namespace) {
+    return SurplusRecords.allowed(observed).contains(namespace)
+        && !observed.spec().lifecycle().keepsOnRestart()
+        && observed.status().problem(Reason.OPERATOR_UPGRADED).isEmpty();
   }
 }

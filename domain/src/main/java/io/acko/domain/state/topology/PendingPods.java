@@ -22,6 +22,7 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.state.storage.SurplusRecords;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
@@ -398,8 +399,10 @@ public final class PendingPods {
               : "is initializing" + waitForMembers(pod);
       case ENDED -> "is restarting its server";
       case RUNNING ->
-          "is starting its server or loading data"
-              + (observed.node(pod.name()).known().isEmpty() ? waitForMembers(pod) : "");
+          SurplusRecords.mayAwaitCopies(observed, pod)
+              ? SurplusRecords.WAITING
+              : "is starting its server or loading data"
+                  + (observed.node(pod.name()).known().isEmpty() ? waitForMembers(pod) : "");
       case JOINING -> "is joining the cluster or receiving data";
       case READY ->
           pod.waitsForGate()

@@ -100,9 +100,14 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
    * neither the migration agent nor its preStop hook.
    */
   boolean hasMigrationAgent() {
+    return hasVariable(MigrationAgent.VARIABLE);
+  }
+
+  /** Returns whether the server container has this environment variable. */
+  boolean hasVariable(String name) {
     return server().stream()
         .flatMap(container -> container.list("env").maps().stream())
-        .anyMatch(variable -> variable.text("name").equals(Optional.of(MigrationAgent.VARIABLE)));
+        .anyMatch(variable -> variable.text("name").equals(Optional.of(name)));
   }
 
   /** Returns the service port that the pod declares, on which the operator queries the server. */

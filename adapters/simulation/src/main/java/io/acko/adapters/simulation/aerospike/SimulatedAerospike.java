@@ -26,6 +26,7 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ServerProbes;
+import io.acko.domain.manifest.SurplusScript;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.PodProblem;
@@ -61,6 +62,8 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private static final Duration INIT_CONTAINER_TIMEOUT = Duration.ofSeconds(4);
   private static final Duration MEMBER_POLL_INTERVAL = Duration.ofSeconds(2);
 
+  private static final Duration SURPLUS_POLL_INTERVAL = Duration.ofSeconds(1);
+
   private final SimulationEngine engine;
   private final ObjectStore store;
   private final RandomStream random;
@@ -81,6 +84,11 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   /** The data files that have the marker of an unfinished fill, as named by {@link #fileId}. */
   private final Set<String> partlyFilledFiles = new TreeSet<>();
+
+  private final SurplusGate surplus;
+
+  /** The decision about surplus records in the present run of a start script, by pod UID. */
+  private final TreeMap<String, SurplusGate.Decision> decisions = new TreeMap<>();
 
   private final List<AgentPod> agentPods = new ArrayList<>();
   private final InProcessAerospikeNodes nodes = new InProcessAerospikeNodes(this::reach);
@@ -106,6 +114,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     this.store = store;
     this.random = engine.seed().stream("fabric");
     this.mesh = new Mesh(settings, engine.seed().stream("mesh"));
+    this.surplus = new SurplusGate(mesh);
     this.files = new ProjectedFiles(engine);
     store.listen(files);
     store.listen(this);
@@ -217,7 +226,9 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   /** Returns a file or device that the start script requires and does not find. */
   private Optional<String> missingPath(StoredObject pod) {
     VolumeMounts mounts = new ServerPodSpec(store, pod).mounts();
-    return requiredPath(pod, path -> !mesh.hasHeader(mounts.volume(path), path));
+    return requiredPath(
+        pod,
+        path -> !mesh.hasHeader(mounts.volume(path), path) && !surplus.hasEmptied(mounts, path));
   }
 
   private String fileId(StoredObject pod, String path) {
@@ -383,20 +394,40 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         isMember(pod, configMap)
             ? configMap.has(StartupFiles.REQUIRED_MEMBERS) && lacksData
             : hasStartScript(pod);
-    if (!waits || reachesMembers(pod, configMap)) {
+    boolean hasDecided = hasDecidedAboutSurplus(pod, configMap);
+    if (hasDecided && (!waits || reachesMembers(pod, configMap))) {
       waiting.remove(uid);
+      decisions.remove(uid);
       start(pod);
       return;
     }
     String run = pod.pod().address();
     waiting.put(uid, run);
     engine.after(
-        MEMBER_POLL_INTERVAL,
+        hasDecided ? MEMBER_POLL_INTERVAL : SURPLUS_POLL_INTERVAL,
         () ->
             store
                 .get(pod.key())
                 .filter(now -> run.equals(waiting.get(uid)) && !now.terminating())
                 .ifPresent(this::runStartScript));
+  }
+
+  private boolean hasDecidedAboutSurplus(StoredObject pod, JsonObject configMap) {
+    ServerPodSpec spec = new ServerPodSpec(store, pod);
+    if (!spec.hasVariable(SurplusScript.VARIABLE)) {
+      return true;
+    }
+    mesh.advance(now());
+    String uid = pod.uid().text();
+    if (!decisions.containsKey(uid)) {
+      parseConf(pod)
+          .accepted()
+          .ifPresent(conf -> decisions.put(uid, surplus.decide(conf, spec.mounts())));
+    }
+    SurplusGate.Decision decision = decisions.get(uid);
+    List<String> allowed =
+        configMap.text(StartupFiles.SURPLUS_NAMESPACES).orElse("").lines().toList();
+    return decision == null || decision.poll(allowed, path -> locks().isLocked(pod, path));
   }
 
   /** Returns the PVCs that the pod's init container has just cleared. */
@@ -421,6 +452,9 @@ public final class SimulatedAerospike implements StoreChange.Listener {
       Server server = mesh.start(order, now());
       InfoHandler handler = new InfoHandler(mesh, server, Connections.NONE);
       running.put(pod.uid().text(), new Running(pod.key(), server, handler));
+      if (new ServerPodSpec(store, pod).hasVariable(SurplusScript.VARIABLE)) {
+        surplus.watch(server);
+      }
       if (new ServerPodSpec(store, pod).hasMigrationAgent()) {
         agentPods.removeIf(one -> !one.server().isRunning());
         agentPods.add(new AgentPod(server, pod));
@@ -500,15 +534,24 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   public void outlive(StoredObject pod, Duration time) {
     Running left = running.remove(pod.uid().text());
     if (left != null) {
-      engine.after(time, () -> mesh.stop(left.server(), /* cleanly= */ true, now()));
+      engine.after(
+          time,
+          () -> {
+            mesh.advance(now());
+            surplus.update(left.server());
+            mesh.stop(left.server(), /* cleanly= */ true, now());
+          });
     }
   }
 
   /** Stops a pod's server. The server flushes its write buffers only if the pod is terminating. */
   private void stop(StoredObject pod) {
     waiting.remove(pod.uid().text());
+    decisions.remove(pod.uid().text());
     Running ended = running.remove(pod.uid().text());
     if (ended != null) {
+      mesh.advance(now());
+      surplus.update(ended.server());
       mesh.stop(ended.server(), pod.terminating(), now());
     }
   }

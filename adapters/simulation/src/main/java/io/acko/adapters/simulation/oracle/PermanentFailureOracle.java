@@ -307,6 +307,7 @@ public final class PermanentFailureOracle implements Oracle {
   private static JsonObject otherEntries(JsonObject configMap) {
     return configMap
         .map("data")
+        .without(StartupFiles.SURPLUS_NAMESPACES)
         .without(StartupFiles.MIN_CLUSTER_SIZE)
         .without(StartupFiles.MEMBERS)
         .without(StartupFiles.REQUIRED_MEMBERS)

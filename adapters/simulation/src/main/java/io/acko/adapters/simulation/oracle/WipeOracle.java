@@ -27,8 +27,8 @@ import java.util.TreeSet;
  * true:
  *
  * <ul>
- *   <li>The server that wrote the data was stopped for a planned restart, and not by a crash, a pod
- *       eviction or a hibernation.
+ *   <li>The server that wrote the data was stopped for a planned restart, or its records are
+ *       surplus: the other servers are stable and hold all replicas.
  *   <li>Every acknowledged record has another copy.
  *   <li>Enough servers are running to hold all replicas.
  * </ul>
@@ -179,11 +179,29 @@ public final class WipeOracle implements Oracle, MeshListener {
             .isEmpty();
   }
 
+  /** Returns whether a stable cluster of the running servers has all its replicas. */
+  private boolean isSurplus() {
+    List<Server> running = mesh.running();
+    return !running.isEmpty()
+        && running.stream()
+            .allMatch(
+                server ->
+                    server.isStableMemberOf(running.size())
+                        && server.nodeNamespace(client.namespace()).isPresent()
+                        && hasReplicas(
+                            server.setting(client.namespace(), "replication-factor"),
+                            running.size()));
+  }
+
+  private static boolean hasReplicas(long factor, int servers) {
+    return factor > 1 && factor <= servers;
+  }
+
   private void check(Server server, NodeNamespace erased) {
     boolean isRepair = repaired.contains(server.startParameters().podUid());
-    if (!isRepair && !restarted.contains(server.startParameters().podUid())) {
+    if (!isRepair && !restarted.contains(server.startParameters().podUid()) && !isSurplus()) {
       violations.reportBlocking(
-          this, "node " + server + " was wiped, but the operator had not restarted it");
+          this, "node " + server + " was wiped without a restart by the operator or a surplus");
     }
     // Find the keys whose last readable copy was on the erased volume.
     Set<String> last = new TreeSet<>(client.currentIn(erased));

@@ -34,7 +34,7 @@ class DeletedRecordsReportTest {
 
   @Test
   void crashIsReportedUntilTheUserAcknowledgesIt() {
-    startWithDeletes();
+    startWithoutSparePod();
 
     crash(List.of(POD));
 
@@ -54,7 +54,7 @@ class DeletedRecordsReportTest {
 
   @Test
   void startsThatTheOperatorHasMissedAreReported() {
-    startWithDeletes();
+    startWithoutSparePod();
 
     cluster.stopOperator().deletePod(POD).advance(Duration.ofMinutes(3)).startOperator();
     cluster.advance(OBSERVED).awaitReady();
@@ -82,12 +82,12 @@ class DeletedRecordsReportTest {
     assertThat(cluster.status().operatorState().disruption().deletes())
         .isEqualTo(DeleteHistory.NONE);
 
-    crash(List.of(POD));
+    crash(PODS);
     assertThat(cluster.deletes()).isEqualTo(new Deletes(RECORDS / 2, 0));
     assertThat(report()).isEmpty();
 
     cluster.deleteRecords(1).advance(OBSERVED);
-    crash(List.of(POD));
+    crash(PODS);
     assertThat(report()).isPresent();
   }
 
@@ -135,6 +135,12 @@ class DeletedRecordsReportTest {
     crash(PODS);
 
     assertThat(readable("old-")).isEqualTo(RECORDS);
+  }
+
+  /** With as many pods as replicas, no pod's records are surplus. */
+  private void startWithoutSparePod() {
+    cluster.spec().size(2);
+    startWithDeletes();
   }
 
   private void startWithDeletes() {

@@ -158,7 +158,7 @@ class HistoryScenarioTest {
   void returningNodeAppliesTheEvictionThatItMissed() {
     // The test evicts acknowledged records by hand.
     cluster.expectViolations("HistoryOracle");
-    spec.pvcs(true).expiration(true);
+    spec.pvcs(true).keep(true).expiration(true);
     create();
     load.addEvictable(100);
     cluster.advance(Duration.ofSeconds(10));

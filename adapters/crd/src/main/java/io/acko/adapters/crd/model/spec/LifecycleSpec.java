@@ -56,8 +56,8 @@ record LifecycleSpec(
             "What happens to the stored records of a pod that the operator restarts. With Keep, "
                 + "the server reads them again, which can bring deleted records back. With Refill, "
                 + "the pod returns empty and is filled from the other replicas; this requires a "
-                + "replication factor of at least 2. Without a value, the pod keeps its records. An "
-                + "explicit Keep also turns off the problem DeletedRecordsMayHaveReturned, and the "
+                + "replication factor of at least 2. Without a value, a pod with data files returns empty after any restart, if the other pods can hold every replica. An "
+                + "explicit Keep turns that off. It also turns off the problem DeletedRecordsMayHaveReturned, and the "
                 + "operator then repeats no truncation.")
         @SchemaFrom(type = SchemaEnums.OnPlannedRestart.class)
         @Nullable String onPlannedRestart,

@@ -1,0 +1,291 @@
+package io.acko.adapters.simulation.aerospike;
+
+import io.acko.adapters.simulation.aerospike.conf.ConfBlock;
+import io.acko.adapters.simulation.aerospike.conf.ServerConf;
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
+import io.acko.adapters.simulation.aerospike.info.Connections;
+import io.acko.adapters.simulation.aerospike.info.InfoHandler;
+import io.acko.adapters.simulation.aerospike.server.Mesh;
+import io.acko.adapters.simulation.aerospike.server.MeshListener;
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
+import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.manifest.SurplusScript;
+import io.acko.domain.state.storage.SurplusRecords;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Simulates {@link SurplusScript}: a starting pod empties its data files if the running servers
+ * hold every replica without it.
+ *
+ * <p>The real script writes its witness whenever the cluster has become stable. Only the last
+ * witness matters, so the model writes it when the server stops or is cut off.
+ */
+final class SurplusGate implements MeshListener {
+  private final Mesh mesh;
+
+  /** The running servers whose pods have the script. */
+  private final List<Server> watched = new ArrayList<>();
+
+  /** The witness of each namespace, by the {@link #id} of its first file. */
+  private final Map<String, Witness> witnesses = new TreeMap<>();
+
+  /** The emptied files that no server has opened since, by {@link #id}. */
+  private final Set<String> emptied = new TreeSet<>();
+
+  /** A server process with the number of clusters that it had seen. */
+  private record Member(Server server, int generation) {
+    static Member of(Server server) {
+      return new Member(server, server.clusterView().clusterGeneration());
+    }
+  }
+
+  private record Witness(Member own, List<Member> others, long factor) {}
+
+  private enum Proof {
+    GIVEN,
+    PENDING,
+    SILENT,
+    IMPOSSIBLE
+  }
+
+  SurplusGate(Mesh mesh) {
+    this.mesh = mesh;
+    mesh.listen(this);
+  }
+
+  /** Returns whether a file lacks its header because its records were surplus. */
+  boolean hasEmptied(VolumeMounts mounts, String path) {
+    return emptied.contains(id(mounts, path));
+  }
+
+  /** Runs the task {@code watch} beside a new server, and marks the namespaces that start empty. */
+  void watch(Server server) {
+    watched.removeIf(one -> !one.isRunning());
+    watched.add(server);
+    VolumeMounts mounts = server.startParameters().mounts();
+    for (ConfBlock namespace : withFiles(server.startParameters().conf())) {
+      if (emptied.removeAll(paths(namespace).stream().map(path -> id(mounts, path)).toList())) {
+        server
+            .settings()
+            .namespace(namespace.name())
+            .ifPresent(settings -> settings.set("storage-engine." + SurplusRecords.MARKER, 1));
+      }
+    }
+  }
+
+  @Override
+  public void beforeKill(Server server) {
+    update(server);
+  }
+
+  @Override
+  public void isolated(Server server) {
+    update(server);
+  }
+
+  /** Brings the witnesses of a server up to date. */
+  void update(Server server) {
+    if (!watched.contains(server) || !server.isRunning()) {
+      return;
+    }
+    List<Server> members =
+        mesh.running().stream()
+            .filter(one -> one.clusterView().key().equals(server.clusterView().key()))
+            .toList();
+    for (ConfBlock namespace : withFiles(server.startParameters().conf())) {
+      String file = id(server.startParameters().mounts(), paths(namespace).getFirst());
+      long factor = server.setting(namespace.name(), "replication-factor");
+      Witness earlier = witnesses.get(file);
+      if (server.minClusterSize() < 2
+          || (earlier != null && !earlier.own().equals(Member.of(server)))) {
+        witnesses.remove(file);
+      }
+      if (server.minClusterSize() >= 2
+          && members.size() > factor
+          && members.stream()
+              .allMatch(
+                  one ->
+                      !isFull(one)
+                          && holdsReplicas(one, members.size(), namespace.name(), factor))) {
+        List<Member> others =
+            members.stream().filter(one -> !one.equals(server)).map(Member::of).toList();
+        witnesses.put(file, new Witness(Member.of(server), others, factor));
+      }
+    }
+  }
+
+  private boolean holdsReplicas(Server server, int size, String namespace, long factor) {
+    return factor >= 2
+        && server.isStableMemberOf(size)
+        && report(server, namespace, "effective_replication_factor") == factor
+        && server.setting(namespace, "replication-factor") == factor
+        && report(server, namespace, "ns_cluster_size") == size;
+  }
+
+  /** Starts one run of the task {@code decide}. */
+  Decision decide(ServerConf conf, VolumeMounts mounts) {
+    return new Decision(conf, mounts);
+  }
+
+  /** The decision of one start, about one namespace after the other. */
+  final class Decision {
+    private final VolumeMounts mounts;
+    private final List<ConfBlock> undecided;
+    private boolean wasProven;
+    private boolean wasSilent;
+    private long progress = -1;
+    private long progressAt;
+
+    private Decision(ServerConf conf, VolumeMounts mounts) {
+      this.mounts = mounts;
+      this.undecided = new ArrayList<>(withFiles(conf));
+    }
+
+    /**
+     * Does what the script does once a second, and returns whether the server may start.
+     *
+     * @param allowed the namespaces that the pod's copy of the ConfigMap lists
+     * @param isLocked whether another server has the lock of a path
+     */
+    boolean poll(List<String> allowed, Predicate<String> isLocked) {
+      while (!undecided.isEmpty()) {
+        ConfBlock namespace = undecided.getFirst();
+        List<String> paths = paths(namespace);
+        Witness witness = witnesses.get(id(mounts, paths.getFirst()));
+        boolean isPossible =
+            witness != null
+                && allowed.contains(namespace.name())
+                && mesh.hasHeader(mounts.volume(paths.getFirst()), paths.getFirst())
+                && paths.stream().noneMatch(isLocked);
+        Proof proof =
+            witness != null && isPossible ? examine(witness, namespace.name()) : Proof.IMPOSSIBLE;
+        if (proof == Proof.GIVEN && wasProven) {
+          paths.forEach(path -> mesh.empty(mounts.volume(path), path));
+          paths.forEach(path -> emptied.add(id(mounts, path)));
+        } else if (witness != null && keepsWaiting(proof, witness)) {
+          return false;
+        }
+        witnesses.remove(id(mounts, paths.getFirst()));
+        undecided.removeFirst();
+        wasProven = false;
+        wasSilent = false;
+        progress = -1;
+      }
+      return true;
+    }
+
+    private boolean keepsWaiting(Proof proof, Witness witness) {
+      if (proof == Proof.IMPOSSIBLE || (proof == Proof.SILENT && wasSilent)) {
+        return false;
+      }
+      wasProven = proof == Proof.GIVEN;
+      wasSilent = proof == Proof.SILENT;
+      long now = mesh.time().now();
+      long total =
+          witness.others().stream()
+              .map(Member::server)
+              .mapToLong(SurplusGate.this::progressOf)
+              .sum();
+      if (total != progress) {
+        progress = total;
+        progressAt = now;
+      }
+      return now - progressAt < SurplusScript.STALL_TIMEOUT.toMillis();
+    }
+  }
+
+  private Proof examine(Witness witness, String namespace) {
+    List<Proof> proofs =
+        witness.others().stream().map(member -> examine(member, witness, namespace)).toList();
+    return Collections.frequency(proofs, Proof.SILENT) > 1
+        ? Proof.IMPOSSIBLE
+        : Collections.max(proofs);
+  }
+
+  private Proof examine(Member member, Witness witness, String namespace) {
+    Server server = member.server();
+    if (!server.isRunning() || server.isCutOff() || !mesh.resolvesNames()) {
+      return Proof.SILENT;
+    }
+    int size = witness.others().size();
+    boolean isStable = server.isStableMemberOf(server.clusterView().size());
+    if (isFull(server) || (!isStable && (server.migrateThreads() == 0 || isCrowded(server)))) {
+      return Proof.IMPOSSIBLE;
+    }
+    if (server.clusterView().size() == size + 1 && Member.of(server).equals(member)) {
+      return Proof.PENDING;
+    }
+    if (server.clusterView().size() != size
+        || Member.of(server).generation() != member.generation() + 1) {
+      return Proof.IMPOSSIBLE;
+    }
+    return holdsReplicas(server, size, namespace, witness.factor())
+            && report(server, namespace, "migrate_fresh_partitions") == 0
+        ? Proof.GIVEN
+        : Proof.PENDING;
+  }
+
+  private static boolean isFull(Server server) {
+    return server.namespaces().stream().anyMatch(data -> server.stopsWrites(data.namespace()));
+  }
+
+  private boolean isCrowded(Server server) {
+    return server.namespaces().stream()
+        .map(NodeNamespace::namespace)
+        .anyMatch(
+            name ->
+                Stream.of("stop-writes-used-pct", "evict-used-pct")
+                    .map(limit -> server.setting(name, "storage-engine." + limit))
+                    .anyMatch(
+                        limit ->
+                            limit > 0
+                                && report(server, name, "data_used_pct")
+                                        + SurplusScript.MARGIN_PERCENT
+                                    >= limit));
+  }
+
+  private long progressOf(Server server) {
+    return server.namespaces().stream()
+        .map(NodeNamespace::namespace)
+        .filter(_ -> server.isRunning())
+        .mapToLong(
+            name ->
+                report(server, name, "migrate_records_transmitted")
+                    - report(server, name, "migrate_tx_partitions_remaining"))
+        .sum();
+  }
+
+  /** Returns a statistic of a namespace, as the script reads it. */
+  private long report(Server server, String namespace, String statistic) {
+    String response =
+        new InfoHandler(mesh, server, Connections.NONE)
+            .answerLate("namespace/" + namespace, mesh.time().now(), Duration.ZERO);
+    return InfoFields.read(response, ';').flatMap(all -> all.count(statistic)).known().orElse(-1L);
+  }
+
+  /** Leaves out the namespaces in memory or on raw devices. */
+  private static List<ConfBlock> withFiles(ServerConf conf) {
+    return conf.namespaces().stream().filter(namespace -> !paths(namespace).isEmpty()).toList();
+  }
+
+  /** Returns the files that a cold start reads. */
+  private static List<String> paths(ConfBlock namespace) {
+    return namespace.block("storage-engine").values("file").stream()
+        .map(value -> value.substring(value.lastIndexOf(' ') + 1))
+        .toList();
+  }
+
+  private static String id(VolumeMounts mounts, String path) {
+    return mounts.volume(path) + ":" + path;
+  }
+}

@@ -1,0 +1,61 @@
+package io.acko.domain.manifest;
+
+import io.acko.domain.api.PersistedKey;
+import io.acko.domain.observation.StartupFiles;
+import java.time.Duration;
+import java.util.Map;
+
+/**
+ * The script that decides, at each start of a server, whether the pod's stored records are surplus.
+ * A pod with surplus records starts empty, so the deleted records in its files do not return. The
+ * header of {@code surplus.sh} describes the proof, which needs no running operator.
+ */
+public final class SurplusScript {
+  /** The variable that holds the script. Its {@code $0} names the task. */
+  public static final String VARIABLE = "ACKO_SURPLUS";
+
+  /** A pod stops waiting for the proof if the other servers make no progress for this long. */
+  public static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
+
+  /**
+   * A pod stops waiting if another server comes this close, in percentage points, to a limit at
+   * which it stops writes or evicts records.
+   */
+  public static final int MARGIN_PERCENT = 1;
+
+  /** Exists while the pod waits for the proof. */
+  static final String WAITING_FILE = PersistedKey.AWAITING_COPIES.key();
+
+  /** Lists the Aerospike namespaces that start empty. */
+  static final String EMPTIED_FILE = PersistedKey.EMPTIED_NAMESPACES.key();
+
+  private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
+
+  /**
+   * How far the clock of the pod's new machine may be behind. The script recognizes a server
+   * process by its start time, and a slow clock could hide a restart.
+   */
+  private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(10);
+
+  // The kubelet rewrites "$$" and "$(NAME)" in a variable, so the script must contain neither.
+  static final String TEXT =
+      ShellScript.load(SurplusScript.class, "surplus.sh")
+          .render(
+              Map.ofEntries(
+                  Map.entry("INFO_FUNCTION", ShellScript.INFO_FUNCTION.stripTrailing()),
+                  Map.entry("LOCK_FUNCTION", ShellScript.LOCK_FUNCTION),
+                  Map.entry("SCRIPT_VARIABLE", VARIABLE),
+                  Map.entry("SERVICE_PORT_VARIABLE", MigrationAgent.PORT_VARIABLE),
+                  Map.entry("ADMIN_PORT_VARIABLE", AdminPort.VARIABLE),
+                  Map.entry("ALLOWED_KEY", StartupFiles.SURPLUS_NAMESPACES),
+                  Map.entry("WITNESS_SUFFIX", PersistedKey.WITNESS.key()),
+                  Map.entry("EMPTIED_SUFFIX", PersistedKey.EMPTIED_DATA_FILE.key()),
+                  Map.entry("WAITING_FILE", WAITING_FILE),
+                  Map.entry("EMPTIED_FILE", EMPTIED_FILE),
+                  Map.entry("MARGIN_PERCENT", MARGIN_PERCENT),
+                  Map.entry("QUERY_SECONDS", QUERY_TIMEOUT.toSeconds()),
+                  Map.entry("CLOCK_SECONDS", CLOCK_TOLERANCE.toSeconds()),
+                  Map.entry("STALL_SECONDS", STALL_TIMEOUT.toSeconds())));
+
+  private SurplusScript() {}
+}

@@ -1,0 +1,262 @@
+# Empties the data files of a namespace before the server starts, if their records are surplus: the
+# running servers hold every replica of every record without this pod. Doubt means keep.
+#
+# The proof has two parts:
+#   1. A witness beside the first data file. It says that the cluster was stable with this pod, and
+#      lists the process and the cluster_generation of each other member.
+#   2. Now, each of those processes still runs and has seen exactly one change, the departure of
+#      this pod. Their migrations have ended, and the replication factor is in effect without it.
+#
+# $0 selects the task:
+#   watch           Keeps the witnesses up to date while the server runs.
+#   record          Writes them once, when the pod stops.
+#   decide          Waits for the proof, empties the files, and lists the emptied namespaces.
+#   describe HOST   Prints the state of one server.
+__INFO_FUNCTION__
+__LOCK_FUNCTION__
+# Without a leading zero, which would make it octal.
+number='(0|[1-9][0-9]{0,14})' formed='^[1-9A-F][0-9A-F]*$'
+read_timeout=4
+trap '' PIPE
+set -f
+
+say() { echo "aerospike-surplus: $*"; }
+connect() { exec 3<>"/dev/tcp/$1/$2"; } 2>/dev/null
+# get VARIABLE NAME [PATTERN]: takes a field of the last response.
+get() { [[ ";$value;" =~ \;$2=${3:-$number}\; ]] && printf -v "$1" %s "${BASH_REMATCH[1]}"; }
+read_key() { info "cluster-stable:ignore-migrations=$1" && [[ $value =~ $formed ]]; }
+
+# Sets $state if the namespace lacks room or still migrates, and adds it to $replicated if every
+# node has it and its factor is in effect.
+describe_namespace() {
+  local nodes factor configured sending receiving fresh records used stop evict memory
+  info "namespace/$1" && get nodes ns_cluster_size && get factor effective_replication_factor &&
+    get configured replication-factor && get fresh migrate_fresh_partitions &&
+    get sending migrate_tx_partitions_remaining && get receiving migrate_rx_partitions_remaining &&
+    get records migrate_records_transmitted && get used data_used_pct &&
+    get stop storage-engine.stop-writes-used-pct && get evict storage-engine.evict-used-pct &&
+    get memory stop-writes-sys-memory-pct || return
+  ((progress += records - sending - receiving, uncopied += fresh))
+  if ((sending + receiving > 0)); then migrates=1; fi
+  used=$((used + __MARGIN_PERCENT__))
+  if ((stop > 0 && used >= stop || evict > 0 && used >= evict)) ||
+    ((memory > 0 && 100 - free + __MARGIN_PERCENT__ >= memory)); then
+    crowded=1
+  fi
+  # A replica without a free block misses writes, which this pod may have.
+  [[ ";$value;" == *';stop_writes=false;'* && ";$value;" == *';hwm_breached=false;'* ]] || full=1
+  if ((nodes == size && factor == configured && factor >= 2)); then
+    replicated+=" $1=$factor"
+  fi
+}
+# Prints "ID SIZE KEY GENERATION UPTIME MINIMUM PROGRESS UNCOPIED STATE NAMESPACE=FACTOR...".
+# UNCOPIED counts the partitions of which the last rebalance found no copy.
+describe() {
+  local IFS=$' \t\n;' id size key generation uptime free threads minimum names name
+  local progress=0 uncopied=0 migrates='' crowded='' full='' replicated='' state=stable
+  connect "$1" "$__SERVICE_PORT_VARIABLE__" && info node && [[ $value =~ $formed ]] && id=$value &&
+    info statistics && get size cluster_size && get key cluster_key '([0-9A-F]+)' &&
+    get generation cluster_generation && get uptime uptime && get free system_free_mem_pct &&
+    info get-config:context=service && get threads migrate-threads &&
+    get minimum min-cluster-size && info namespaces && names=$value || return
+  for name in $names; do describe_namespace "$name" || return; done
+  # This request comes last, so it also shows a change of the cluster during the others.
+  info "cluster-stable:size=$size;ignore-migrations=false" || return
+  if [[ $full ]]; then
+    state=full
+  elif [[ $value != "$key" || $migrates ]]; then
+    state=migrating
+    if [[ $crowded ]]; then state=crowded; fi
+    if ((threads == 0)); then state=held; fi
+  fi
+  echo "$id $size $key $generation $uptime $minimum $progress $uncopied $state$replicated"
+}
+# ask HOST: sets the variables that describe prints. A connection attempt can hang.
+ask() {
+  read -r id size key generation uptime minimum progress uncopied state replicated \
+    < <(timeout __QUERY_SECONDS__ bash -c "$__SCRIPT_VARIABLE__" describe "$1" 2>/dev/null)
+}
+
+# The data files by namespace, with their shadows. A raw device has no place for a witness.
+declare -A files=()
+read_files() {
+  local name first second namespace=
+  local -A with_device=()
+  while read -r name first second _; do
+    case $name in
+      namespace) namespace=$first ;;
+      # A log file has the same key, but opens a block.
+      file) [[ ! $namespace || $second == '{' ]] || files[$namespace]+="$first $second " ;;
+      device) with_device[${namespace:-.}]=1 ;;
+    esac
+  done < /etc/aerospike/aerospike.conf
+  for namespace in "${!with_device[@]}"; do files[$namespace]=; done
+}
+# each_namespace COMMAND: runs it with $namespace, $paths and $witness.
+each_namespace() {
+  local namespace paths witness
+  for namespace in "${!files[@]}"; do
+    paths=${files[$namespace]}
+    witness=${paths%% *}__WITNESS_SUFFIX__
+    if [[ $paths ]]; then "$@"; fi
+  done
+}
+
+# A witness has the line "POD KEY SIZE FACTOR", and "HOST GENERATION UPTIME TIME" for each member.
+write_witness() {
+  local member factor=${own##* "$namespace"=}
+  factor=${factor%% *}
+  for member in "$own" "${factors[@]}"; do
+    [[ $member == *" $namespace=$factor "* ]] || return 0
+  done
+  ((own_size > factor)) || return 0
+  printf '%s\n' "$POD_NAME $own_key $own_size $factor" "${members[@]}" > "$witness.$0" &&
+    sync "$witness.$0" && mv "$witness.$0" "$witness"
+}
+# Fails if another attempt may succeed. With a minimum of 1, this server could later serve alone,
+# and the others would not know that it has writes which they lack.
+record() {
+  local name host own own_key own_size seen members=() factors=()
+  ask 127.0.0.1 && [[ $state == stable ]] && ((minimum >= 2)) || return
+  own=" $replicated " own_key=$key own_size=$size seen=" $id "
+  while read -r name host _; do
+    [[ $name == mesh-seed-address-port && $host != "$POD_NAME".* ]] || continue
+    ((${#members[@]} < own_size - 1)) || break
+    ask "$host" && [[ $key == "$own_key" && $seen != *" $id "* ]] || continue
+    [[ $state == stable ]] || return
+    seen+="$id "
+    members+=("$host $generation $uptime $EPOCHSECONDS")
+    factors+=(" $replicated ")
+  done < /configmap/aerospike.conf
+  ((${#members[@]} == own_size - 1)) && each_namespace write_witness
+}
+# forget_unless KEY
+forget_unless() {
+  local recorded=
+  read -r _ recorded _ < "$witness"
+  [[ $recorded == "$1" ]] || rm -f -- "$witness"
+} 2>/dev/null
+unmark() { for path in $paths; do rm -f -- "$path"__EMPTIED_SUFFIX__; done; }
+watch() {
+  local minimum seen='' now attempts=0
+  connect 127.0.0.1 "${__ADMIN_PORT_VARIABLE__:-$__SERVICE_PORT_VARIABLE__}" || return
+  # The server opens its port after it has written the headers of its files.
+  each_namespace unmark
+  while info get-config:context=service && get minimum min-cluster-size; do
+    # A server without a cluster accepts no writes, so its witness stays true.
+    if ((minimum < 2)); then now=alone; elif read_key true; then now=$value; else now=$seen; fi
+    if [[ $now != "$seen" ]]; then
+      each_namespace forget_unless "$now"
+      seen=$now attempts=1
+    fi
+    if ((attempts > 0 && minimum >= 2)) && read_key false &&
+      ((attempts++ < 10 || attempts % 30 == 0)) && (record); then
+      attempts=0
+    fi
+    # Waits without starting a process: the server sends nothing unless it is asked.
+    read -r -t 1 <&3
+  done
+}
+
+# Asks each member of the witness once. Returns 0 if they show that the records are surplus, 1 if
+# they may do so later, and 2 if they cannot. Sets $why, $total and $agreed.
+examine() {
+  local line host was up time asked result=0 silent=''
+  total=0 agreed=''
+  for line in "${members[@]}"; do
+    why="the witness is damaged"
+    [[ $line =~ ^([^ ]+)\ $number\ $number\ $number$ ]] || return 2
+    host=${BASH_REMATCH[1]} was=${BASH_REMATCH[2]} up=${BASH_REMATCH[3]} time=${BASH_REMATCH[4]}
+    asked=$EPOCHSECONDS
+    if ! ask "$host"; then
+      why="$host does not respond"
+      [[ ! $silent && ! $was_silent ]] || return 2
+      silent=1 result=1
+      continue
+    fi
+    why="$host has restarted, or the clocks differ"
+    ((uptime >= up && (asked - uptime) - (time - up) <= 3)) &&
+      (((time - up) - (EPOCHSECONDS - uptime) <= __CLOCK_SECONDS__)) || return 2
+    ((total += progress))
+    why="$host is $state"
+    [[ $state == stable || $state == migrating ]] || return 2
+    if ((size == old_size && generation == was)); then
+      result=1 # It has not noticed the departure yet.
+      continue
+    fi
+    why="the cluster of $host has changed again"
+    ((size == old_size - 1 && generation == was + 1)) && [[ ${agreed:-$key} == "$key" ]] || return 2
+    agreed=$key
+    # The namespace shows the new cluster a moment later than the node.
+    [[ $state == stable && $uncopied == 0 && " $replicated " == *" $namespace=$factor "* ]] || result=1
+  done
+  was_silent=$silent
+  return "$result"
+}
+is_allowed() { grep -qsxF -- "$namespace" /configmap/__ALLOWED_KEY__; }
+# The servers also look stable for some milliseconds after a change, so the proof must repeat.
+await_proof() {
+  local pod old_size factor members=() proofs=0 earlier='' since=$SECONDS was_silent='' total agreed
+  why="the witness is damaged"
+  { read -r pod _ old_size factor && mapfile -t members; } 2>/dev/null < "$witness" &&
+    [[ $pod == "$POD_NAME" && "$old_size $factor" =~ ^[3-9]\ [2-8]$ ]] &&
+    ((${#members[@]} == old_size - 1)) || return
+  while true; do
+    why="the operator does not allow it for this namespace"
+    is_allowed || return
+    examine
+    case $? in
+      0) ((++proofs < 2)) || return 0 ;;
+      1) proofs=0 ;;
+      *) return 1 ;;
+    esac
+    if [[ $total != "$earlier" ]]; then earlier=$total since=$SECONDS; fi
+    why="the other servers have made no progress for __STALL_SECONDS__ s"
+    ((SECONDS - since < __STALL_SECONDS__)) || return
+    if [[ ! -e __WAITING_FILE__ ]]; then
+      say "waiting until the other servers have copied the records of namespace $namespace"
+      true > __WAITING_FILE__
+    fi
+    if ((proofs > 0)); then sleep 0.2; else sleep 1; fi
+  done
+}
+lock_files() {
+  for path in $paths; do
+    why="cannot lock or write $path"
+    # The function prints a message if it continues without the lock.
+    [[ -f $path && -w $path ]] && lock_data_file "$path" > __WAITING_FILE__.lock &&
+      [[ ! -s __WAITING_FILE__.lock ]] || return
+  done
+}
+is_emptied() {
+  for path in $paths; do [[ -e ${path}__EMPTIED_SUFFIX__ && ! -s $path ]] || return; done
+}
+# The marker tells a later start that a file without a header is no loss.
+empty_files() {
+  why="cannot empty the files"
+  for path in $paths; do true > "$path"__EMPTIED_SUFFIX__ || return; done
+  trap '' TERM
+  for path in $paths; do true > "$path" && sync "$path" || return; done
+}
+decide() {
+  local why=
+  if [[ -s ${paths%% *} ]]; then why="no witness shows that the cluster was stable with this pod"; fi
+  if is_emptied || { [[ -e $witness ]] && lock_files && await_proof && empty_files; }; then
+    echo "$namespace" >> __EMPTIED_FILE__
+    say "namespace $namespace starts empty, because the other servers hold every replica"
+  elif [[ $why ]]; then
+    say "namespace $namespace keeps its records: $why"
+  fi
+  # The next server can get records that the members of the witness lack.
+  if [[ -e $witness ]]; then rm -f -- "$witness" && sync "${witness%/*}"; fi
+}
+
+if [[ $0 == describe ]]; then describe "$1"; exit; fi
+read_files
+[[ ${files[*]} == */* ]] || exit 0
+case $0 in
+  watch) while sleep 1; do watch; done ;;
+  record) record ;;
+  decide) each_namespace decide ;;
+esac
+exit 0

@@ -1,0 +1,301 @@
+package io.acko.domain.manifest;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the script in bash. Three scripted servers share one port on three loopback addresses. */
+@EnabledOnOs(OS.LINUX)
+@Timeout(60)
+class SurplusScriptTest {
+  private static final int WAITS = 75;
+  private static final String WITNESS = "test.dat.acko-witness";
+  private static final String STABLE =
+      "cluster_size=3;cluster_key=A0;cluster_generation=7;uptime=100;system_free_mem_pct=80;"
+          + "migrate-threads=1;min-cluster-size=2;ns_cluster_size=3;effective_replication_factor=2;"
+          + "replication-factor=2;migrate_fresh_partitions=0;migrate_tx_partitions_remaining=0;"
+          + "migrate_rx_partitions_remaining=0;migrate_records_transmitted=5;data_used_pct=10;"
+          + "storage-engine.stop-writes-used-pct=70;storage-engine.evict-used-pct=0;"
+          + "stop-writes-sys-memory-pct=90;stop_writes=false;hwm_breached=false;namespaces=test";
+  private static final String WITHOUT_POD =
+      "cluster_size=2;ns_cluster_size=2;cluster_key=B0;cluster_generation=8;migrate_fresh_partitions=0";
+
+  @TempDir Path directory;
+  private final List<Node> nodes = new ArrayList<>();
+
+  /** Gives all its values in response to each command that has fields. */
+  private static final class Node {
+    private final ServerSocket socket;
+    private final Map<String, String> values = new ConcurrentHashMap<>();
+
+    Node(int number, int port) throws IOException {
+      socket = new ServerSocket(port, 5, InetAddress.getByName("127.0.0." + number));
+      set(STABLE + ";node=A" + number);
+      Thread.ofVirtual().start(this::serve);
+    }
+
+    void set(String fields) {
+      Stream.of(fields.split(";", -1))
+          .map(field -> field.split("=", 2))
+          .forEach(pair -> values.put(pair[0], pair[1]));
+    }
+
+    private void serve() {
+      while (!socket.isClosed()) {
+        try (Socket client = socket.accept()) {
+          DataInputStream in = new DataInputStream(client.getInputStream());
+          while (!values.containsKey("silent")) {
+            String request = new String(in.readNBytes((int) in.readLong()), ISO_8859_1).strip();
+            String response = "\2\1\0\0\0\0\0\0" + request + "\t" + respond(request) + "\n";
+            client.getOutputStream().write(response.getBytes(ISO_8859_1));
+          }
+        } catch (IOException closed) {
+          // The script has disconnected, or the test has ended.
+        }
+      }
+    }
+
+    private String respond(String request) {
+      if (request.startsWith("cluster-stable")) {
+        return values.getOrDefault("cluster-stable", values.getOrDefault("cluster_key", ""));
+      }
+      return values.getOrDefault(
+          request,
+          values.entrySet().stream().map(Object::toString).collect(Collectors.joining(";")));
+    }
+  }
+
+  @BeforeEach
+  void createPod() throws IOException {
+    nodes.add(new Node(1, 0));
+    nodes.add(new Node(2, nodes.getFirst().socket.getLocalPort()));
+    nodes.add(new Node(3, nodes.getFirst().socket.getLocalPort()));
+    Files.createDirectory(directory.resolve("etc"));
+    write("etc/aerospike.conf", conf("file %1$s/test.dat %1$s/shadow.dat"));
+    write(
+        "aerospike.conf",
+        """
+        mesh-seed-address-port demo-0-1.demo 3002
+        mesh-seed-address-port 127.0.0.2 3002
+        mesh-seed-address-port 127.0.0.3 3002
+        """);
+    write("surplus-namespaces", "test\n");
+    write("test.dat", "records");
+    write("shadow.dat", "records");
+  }
+
+  @AfterEach
+  void stopServers() throws IOException {
+    for (Node node : nodes) {
+      node.socket.close();
+    }
+  }
+
+  @Test
+  void emptiesEveryFileOnceTheOthersHoldAllReplicas() throws Exception {
+    leave();
+
+    assertThat(decide()).isEqualTo("empty");
+    assertThat(directory.resolve("shadow.dat")).isEmptyFile();
+    assertThat(directory.resolve("etc/emptied-namespaces")).hasContent("test");
+    assertThat(directory.resolve(WITNESS)).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          waits | cluster_size=3;ns_cluster_size=3;cluster_key=A0;cluster_generation=7
+          waits | cluster-stable=ERROR::unstable-cluster
+          waits | migrate_tx_partitions_remaining=1
+          waits | migrate_rx_partitions_remaining=1
+          waits | ns_cluster_size=3
+          waits | effective_replication_factor=1;replication-factor=1
+          waits | replication-factor=1
+          waits | migrate_fresh_partitions=1
+          waits | namespaces=other
+          waits | silent=true
+          waits | cluster_generation=a[0]
+          empty | data_used_pct=69
+          keeps | cluster_generation=9
+          keeps | cluster_size=1
+          keeps | cluster_size=3
+          keeps | cluster_key=C0
+          keeps | uptime=99
+          keeps | uptime=200
+          keeps | stop_writes=true
+          keeps | hwm_breached=true
+          keeps | migrate_tx_partitions_remaining=1;migrate-threads=0
+          keeps | migrate_tx_partitions_remaining=1;data_used_pct=69
+          keeps | migrate_tx_partitions_remaining=1;storage-engine.evict-used-pct=11
+          keeps | migrate_tx_partitions_remaining=1;system_free_mem_pct=11
+          """)
+  void oneOtherServerDecides(String outcome, String state) throws Exception {
+    leave();
+
+    nodes.getLast().set(state);
+
+    assertThat(decide()).isEqualTo(outcome);
+    assertThat(Files.exists(directory.resolve(WITNESS))).isEqualTo(outcome.equals("waits"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          0 | min-cluster-size=1
+          0 | cluster-stable=ERROR::unstable-cluster
+          0 | effective_replication_factor=1;replication-factor=1
+          2 | effective_replication_factor=1
+          2 | effective_replication_factor=3;replication-factor=3
+          2 | namespaces=other
+          2 | migrate_rx_partitions_remaining=1
+          2 | stop_writes=true
+          2 | cluster_key=C0
+          2 | node=A2
+          2 | silent=true
+          """)
+  void keepsTheRecordsUnlessTheClusterWasStableWithAllReplicas(int node, String state)
+      throws Exception {
+    nodes.get(node).set(state);
+
+    run("record");
+    nodes.forEach(one -> one.values.clear());
+    nodes.forEach(one -> one.set(STABLE + ";node=A1;" + WITHOUT_POD));
+
+    assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @Test
+  void keepsTheRecordsIfAllOtherServersAreSilent() throws Exception {
+    leave();
+    nodes.forEach(node -> node.set("silent=true"));
+
+    assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @Test
+  void keepsANamespaceThatTheOperatorDoesNotList() throws Exception {
+    leave();
+    write("surplus-namespaces", "tests\n");
+
+    assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @Test
+  void keepsAFileThatAnotherServerUses() throws Exception {
+    leave();
+
+    try (var _ = new LockHolder(directory.resolve("shadow.dat"))) {
+      assertThat(decide()).isEqualTo("keeps");
+    }
+  }
+
+  @Test
+  void keepsANamespaceThatAlsoHasARawDevice() throws Exception {
+    leave();
+    write("etc/aerospike.conf", conf("file %1$s/test.dat\ndevice /dev/raw"));
+
+    assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"demo-0-1 ", "127.0.0.3 .*\n", " 7 "})
+  void keepsTheRecordsIfTheWitnessIsDamaged(String missing) throws Exception {
+    leave();
+    write(WITNESS, Files.readString(directory.resolve(WITNESS)).replaceFirst(missing, ""));
+
+    assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @Test
+  void markerOfAnEarlierErasureErasesNothing() throws Exception {
+    leave();
+    assertThat(decide()).isEqualTo("empty");
+    write("test.dat", "records");
+
+    assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @Test
+  void containsNothingThatTheKubeletExpands() {
+    assertThat(SurplusScript.TEXT).doesNotContain("$$").doesNotContainPattern("\\$\\(\\w+\\)");
+  }
+
+  /** Records the stable cluster, and lets the other servers recover without the pod. */
+  private void leave() throws Exception {
+    nodes.forEach(node -> node.set("migrate_fresh_partitions=4096"));
+    run("record");
+    assertThat(directory.resolve(WITNESS)).exists();
+    nodes.forEach(node -> node.set(WITHOUT_POD));
+  }
+
+  private String decide() throws Exception {
+    int code = run("decide");
+    String data = Files.readString(directory.resolve("test.dat"));
+    if (data.isEmpty()) {
+      return "empty";
+    }
+    return code == WAITS ? "waits" : "keeps";
+  }
+
+  /** The script ends with {@link #WAITS} where it would wait for the other servers. */
+  private int run(String task) throws IOException, InterruptedException {
+    String script =
+        SurplusScript.TEXT
+            .replace("/etc/aerospike", directory + "/etc")
+            .replace("/configmap/", directory + "/")
+            .replace("$EPOCHSECONDS", "1000")
+            .replace("EPOCHSECONDS", "1000")
+            .replace("sleep 0.2", "true")
+            .replace("else sleep 1", "else exit " + WAITS);
+    ProcessBuilder builder =
+        new ProcessBuilder("bash", "-c", script, task).redirectErrorStream(true);
+    builder.environment().put("POD_NAME", "demo-0-1");
+    builder.environment().put(SurplusScript.VARIABLE, script);
+    builder
+        .environment()
+        .put(MigrationAgent.PORT_VARIABLE, String.valueOf(nodes.getFirst().socket.getLocalPort()));
+    Process process = builder.start();
+    String output = new String(process.getInputStream().readAllBytes(), ISO_8859_1);
+    assertThat(process.waitFor()).as(output).isIn(0, WAITS);
+    assertThat(output.lines()).allMatch(line -> line.startsWith("aerospike-surplus: "));
+    return process.exitValue();
+  }
+
+  private String conf(String storage) {
+    return ("logging {\nfile /log {\n}\n}\nnamespace test {\nstorage-engine device {\n"
+            + storage
+            + "\n}\n}\n")
+        .formatted(directory);
+  }
+
+  private void write(String name, String text) throws IOException {
+    Files.writeString(directory.resolve(name), text);
+  }
+}

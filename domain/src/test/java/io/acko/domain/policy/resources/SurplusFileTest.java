@@ -1,0 +1,104 @@
+package io.acko.domain.policy.resources;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.TestCluster;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.storage.SurplusRecords;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Tests in which Aerospike namespaces the operator lets a pod prove that its records are surplus.
+ */
+class SurplusFileTest {
+  private static final String USED = "namespace/test/data_used_pct";
+  private static final String MINIMUM = "service/min-cluster-size";
+
+  private final TestCluster cluster = stable(Clusters.persistent(3));
+
+  @Test
+  void allowsAReplicatedNamespaceInFiles() {
+    assertThat(allowed(cluster)).containsExactly("test");
+  }
+
+  @Test
+  void needsFilesAndMorePodsThanReplicas() {
+    assertThat(allowed(stable(Clusters.persistent(2)))).isEmpty();
+    assertThat(allowed(stable(TestCluster.spec(3)))).isEmpty();
+    assertThat(allowed(stable(TestCluster.withReplicationFactor(Clusters.persistent(3), 1))))
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{lifecycle: {onPlannedRestart: Keep}}",
+        "{lifecycle: {onPlannedRestart: Keep}, paused: true}",
+        "{lifecycle: {cacheNamespaces: [test]}}"
+      })
+  void userCanWithdrawThePermission(String edit) {
+    assertThat(allowed(cluster)).isNotEmpty();
+
+    cluster.withUnappliedSpec(ClusterSpec.read(cluster.spec().document().overlaidBy(Doc.of(edit))));
+
+    assertThat(allowed(cluster)).isEmpty();
+  }
+
+  @Test
+  void scaleDownWithdrawsThePermissionBeforeItRemovesAPod() {
+    TestCluster larger = stable(Clusters.persistent(4));
+    assertThat(allowed(larger)).isNotEmpty();
+
+    larger.withUnappliedSpec(Clusters.persistent(3));
+
+    assertThat(allowed(larger)).isEmpty();
+    assertThat(larger.replicasOf("demo-0")).isEqualTo(4);
+  }
+
+  @Test
+  void needsRoomForTheCopies() {
+    assertThat(allowed(cluster.reporting(USED, "40"))).isNotEmpty();
+    assertThat(allowed(cluster.reporting(USED, "50"))).isEmpty();
+    assertThat(allowed(cluster.reporting(USED, "40"))).isNotEmpty();
+  }
+
+  @Test
+  void permissionStaysWhileAPodIsAway() {
+    assertThat(allowed(cluster)).isNotEmpty();
+
+    cluster
+        .without("demo-0-1")
+        .joined("A1")
+        .reporting("statistics/migrate_partitions_remaining", "7");
+
+    assertThat(allowed(cluster)).isNotEmpty();
+  }
+
+  @Test
+  void missingReplicasWithdrawThePermission() {
+    assertThat(allowed(cluster)).isNotEmpty();
+
+    cluster.pod("demo-0-0").responses().set("namespace/test/objects", "100");
+
+    assertThat(allowed(cluster)).isEmpty();
+  }
+
+  @Test
+  void isNotAllowedWhileAServerCouldServeAlone() {
+    assertThat(allowed(cluster.reporting(MINIMUM, "1"))).isEmpty();
+  }
+
+  private static TestCluster stable(ClusterSpec spec) {
+    return TestCluster.stable(spec).withPvcs().reporting(MINIMUM, "2");
+  }
+
+  private static List<String> allowed(TestCluster cluster) {
+    cluster.reconcile();
+    return SurplusRecords.allowed(cluster.observed());
+  }
+}
