@@ -1,0 +1,190 @@
+package io.acko.adapters.simulation.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.simulation.aerospike.data.DataPath;
+import io.acko.adapters.simulation.aerospike.server.Mesh;
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.aerospike.server.StorageUsage;
+import io.acko.adapters.simulation.api.SimulationTest;
+import io.acko.adapters.simulation.api.WhiteBoxCluster;
+import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.status.Reason;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An empty start loses no acknowledged write, and hides no return of deleted records. */
+@SimulationTest
+class SurplusFaultsTest {
+  private static final List<String> PODS = List.of("demo-0-0", "demo-0-1", "demo-0-2");
+  private static final String SET = "own";
+  private static final int RECORDS = 120;
+  private static final Duration OBSERVED = Duration.ofMinutes(2);
+  private static final Duration RESTARTED = Duration.ofMinutes(8);
+  private static final Duration FLUSHED = Duration.ofSeconds(3);
+
+  private final WhiteBoxCluster cluster = new WhiteBoxCluster(/* seed= */ 5, MeshSettings.slow());
+
+  @ParameterizedTest(name = "Keep: {0}, operator stopped: {1}")
+  @CsvSource({"true, true", "false, true", "false, false"})
+  void crashKeepsTheUpdatesThatAFullReplicaHasMissed(boolean keep, boolean isOperatorStopped) {
+    cluster.spec().keep(keep).storageEngine(JsonObject.build().put("filesize", 128L << 20).build());
+    start();
+    write(0, "old");
+    cluster.writeRecords(1_001).advance(OBSERVED);
+    if (isOperatorStopped) {
+      cluster.stopOperator();
+    }
+
+    for (long bytes = 20_000; withoutBlocks().isEmpty(); bytes += 50) {
+      mesh().setRecordBytes(bytes);
+    }
+    List<Integer> full = withoutBlocks();
+    int other = IntStream.range(0, PODS.size()).filter(i -> !full.contains(i)).min().orElseThrow();
+    List<Integer> acknowledged = write(other, "new");
+    cluster.advance(isOperatorStopped ? OBSERVED : Duration.ofSeconds(30));
+    mesh().setRecordBytes(StorageUsage.RECORD_BYTES);
+    cluster.advance(OBSERVED).crashPod(PODS.get(other)).advance(RESTARTED);
+    if (isOperatorStopped) {
+      cluster.startOperator();
+    }
+    cluster.advance(OBSERVED);
+
+    assertAllAreNew(acknowledged);
+  }
+
+  @ParameterizedTest(name = "Keep: {0}")
+  @ValueSource(booleans = {true, false})
+  void restartKeepsTheWritesThatOnlyTheMasterHasCommitted(boolean keep) {
+    cluster
+        .spec()
+        .keep(keep)
+        .namespaceParameters(
+            JsonObject.build().put("write-commit-level-override", "master").build());
+    start();
+    write(0, "old");
+    cluster.advance(OBSERVED);
+
+    mesh().loseLargePackets(cluster.env().aerospike().server(key(1)).orElseThrow(), true);
+    List<Integer> acknowledged = write(1, "new");
+    cluster.advance(FLUSHED);
+    mesh().loseLargePackets(cluster.env().aerospike().server(key(1)).orElseThrow(), false);
+    cluster.crashPod(PODS.get(1)).advance(RESTARTED);
+
+    assertAllAreNew(acknowledged);
+  }
+
+  @Test
+  void deleteAfterAnEmptyStartThatTheOperatorHasMissedMarksThatPod() {
+    start();
+    cluster.writeRecords(RECORDS).advance(OBSERVED);
+    cluster.stopOperator().crashPod(PODS.get(1)).advance(RESTARTED);
+    cluster.deleteRecords(RECORDS / 2).advance(OBSERVED).startOperator().advance(OBSERVED);
+
+    // Without room for the copies, the pod keeps its files.
+    cluster.awaitReady().fill(0.6).advance(OBSERVED);
+    cluster.deletePod(PODS.get(1)).advance(OBSERVED).awaitReady().advance(OBSERVED);
+
+    assertReturnIsReported();
+  }
+
+  @Test
+  void emptyStartDoesNotHideAnEarlierStartFromOldFiles() {
+    start();
+    cluster.writeRecords(RECORDS).advance(OBSERVED).deleteRecords(RECORDS / 2).advance(OBSERVED);
+
+    cluster.stopOperator().crashPod(PODS.get(1)).crashPod(PODS.get(0)).advance(RESTARTED);
+    cluster.crashPod(PODS.get(1)).advance(RESTARTED).crashPod(PODS.get(0)).advance(RESTARTED);
+    cluster.startOperator().advance(OBSERVED).awaitReady();
+
+    assertReturnIsReported();
+  }
+
+  @Test
+  void emptyStartDoesNotHideTheReturnOfTruncatedRecords() {
+    start();
+    write(0, "new");
+    cluster.advance(OBSERVED);
+    cluster.env().aerospike().info(key(0), "truncate:namespace=test;set=" + SET);
+    cluster.advance(OBSERVED).stopOperator();
+
+    PODS.forEach(cluster::crashPod);
+    cluster.advance(RESTARTED);
+    PODS.forEach(pod -> cluster.crashPod(pod).advance(RESTARTED));
+    cluster.startOperator().advance(OBSERVED).awaitReady().advance(OBSERVED);
+
+    assertThat(IntStream.range(0, RECORDS).filter(this::isNew).count()).isZero();
+  }
+
+  @Test
+  void upgradeBesideAScaleDownKeepsDeletedRecordsDeleted() {
+    cluster.spec().size(4);
+    start();
+    cluster.writeRecords(RECORDS).advance(OBSERVED).deleteRecords(RECORDS / 2).advance(OBSERVED);
+
+    cluster.edit(spec -> spec.image("aerospike:ce-8.1.2.6").size(3));
+    cluster.advance(RESTARTED).awaitReady();
+
+    assertThat(cluster.deletes().returned())
+        .as("returned; events: %s", cluster.events().stream().map(one -> one.reason()).toList())
+        .isZero();
+  }
+
+  private void start() {
+    cluster.spec().pvcs(true);
+    cluster.create().awaitReady();
+  }
+
+  /** Returns the keys of the acknowledged writes. */
+  private List<Integer> write(int pod, String value) {
+    long now = cluster.env().engine().now().toEpochMilli();
+    return IntStream.range(0, RECORDS)
+        .filter(i -> path(pod).write(SET, "key-" + i, value, now) instanceof DataPath.Write.Acked)
+        .boxed()
+        .toList();
+  }
+
+  private boolean isNew(int key) {
+    return path(0).read(SET, "key-" + key) instanceof DataPath.Read.Found found
+        && found.value().equals("new");
+  }
+
+  private List<Integer> withoutBlocks() {
+    return IntStream.range(0, PODS.size())
+        .filter(i -> cluster.env().aerospike().server(key(i)).orElseThrow().isOutOfBlocks("test"))
+        .boxed()
+        .toList();
+  }
+
+  private Mesh mesh() {
+    return cluster.env().aerospike().mesh();
+  }
+
+  private DataPath path(int pod) {
+    return cluster.env().aerospike().through(key(pod), "test").orElseThrow();
+  }
+
+  private ObjectKey key(int pod) {
+    return cluster.env().user().pods().get(pod).key();
+  }
+
+  private void assertAllAreNew(List<Integer> acknowledged) {
+    assertThat(acknowledged).isNotEmpty();
+    assertThat(acknowledged.stream().filter(key -> !isNew(key)).count())
+        .as("reverted of %d writes; problems: %s", acknowledged.size(), cluster.status().problems())
+        .isZero();
+  }
+
+  private void assertReturnIsReported() {
+    assertThat(cluster.deletes().returned()).isPositive();
+    assertThat(cluster.status().problem(Reason.DELETED_RECORDS_MAY_HAVE_RETURNED))
+        .as("the report of %s", cluster.deletes())
+        .isPresent();
+  }
+}
