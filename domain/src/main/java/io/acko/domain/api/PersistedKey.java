@@ -644,6 +644,13 @@ public enum PersistedKey {
       "a pod",
       Writer.SERVER_CONTAINER,
       "Shows the startup probe that the pod waits for the other servers to copy its records."),
+  MISSED_WRITES(
+      Kind.POD_FILE,
+      "/etc/aerospike/missed-writes",
+      "a pod",
+      Writer.SERVER_CONTAINER,
+      "Shows that another server has run out of free blocks, so that this pod keeps its records "
+          + "at its next start."),
   EMPTIED_NAMESPACES(
       Kind.POD_FILE,
       "/etc/aerospike/emptied-namespaces",

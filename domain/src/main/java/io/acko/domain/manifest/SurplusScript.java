@@ -52,6 +52,7 @@ public final class SurplusScript {
                   Map.entry("EMPTIED_SUFFIX", PersistedKey.EMPTIED_DATA_FILE.key()),
                   Map.entry("WAITING_FILE", WAITING_FILE),
                   Map.entry("EMPTIED_FILE", EMPTIED_FILE),
+                  Map.entry("MISSED_WRITES_FILE", PersistedKey.MISSED_WRITES.key()),
                   Map.entry("MARGIN_PERCENT", MARGIN_PERCENT),
                   Map.entry("QUERY_SECONDS", QUERY_TIMEOUT.toSeconds()),
                   Map.entry("CLOCK_SECONDS", CLOCK_TOLERANCE.toSeconds()),

@@ -27,7 +27,7 @@ get() { [[ ";$value;" =~ \;$2=${3:-$number}\; ]] && printf -v "$1" %s "${BASH_RE
 read_key() { info "cluster-stable:ignore-migrations=$1" && [[ $value =~ $formed ]]; }
 
 # Sets $state if the namespace lacks room or still migrates, and adds it to $replicated if every
-# node has it and its factor is in effect.
+# node has it and each of its writes has all replicas.
 describe_namespace() {
   local nodes factor configured sending receiving fresh records used stop evict memory
   info "namespace/$1" && get nodes ns_cluster_size && get factor effective_replication_factor &&
@@ -43,9 +43,10 @@ describe_namespace() {
     ((memory > 0 && 100 - free + __MARGIN_PERCENT__ >= memory)); then
     crowded=1
   fi
-  # A replica without a free block misses writes, which this pod may have.
   [[ ";$value;" == *';stop_writes=false;'* && ";$value;" == *';hwm_breached=false;'* ]] || full=1
-  if ((nodes == size && factor == configured && factor >= 2)); then
+  # With that setting, a write is acknowledged before it has a second copy.
+  if ((nodes == size && factor == configured && factor >= 2)) &&
+    [[ ";$value;" != *';write-commit-level-override=master;'* ]]; then
     replicated+=" $1=$factor"
   fi
 }
@@ -117,6 +118,7 @@ write_witness() {
 # and the others would not know that it has writes which they lack.
 record() {
   local name host own own_key own_size seen members=() factors=()
+  [[ ! -e __MISSED_WRITES_FILE__ ]] || return 0
   ask 127.0.0.1 && [[ $state == stable ]] && ((minimum >= 2)) || return
   own=" $replicated " own_key=$key own_size=$size seen=" $id "
   while read -r name host _; do
@@ -128,7 +130,8 @@ record() {
     members+=("$host $generation $uptime $EPOCHSECONDS")
     factors+=(" $replicated ")
   done < /configmap/aerospike.conf
-  ((${#members[@]} == own_size - 1)) && each_namespace write_witness
+  ((${#members[@]} == own_size - 1)) && each_namespace write_witness || return
+  if [[ -e __MISSED_WRITES_FILE__ ]]; then each_namespace forget_unless none; fi
 }
 # forget_unless KEY
 forget_unless() {
@@ -136,6 +139,37 @@ forget_unless() {
   read -r _ recorded _ < "$witness"
   [[ $recorded == "$1" ]] || rm -f -- "$witness"
 } 2>/dev/null
+# A replica without a free block misses writes, and nothing shows that once it has room again. This
+# server may then have the only copy of those writes, until it restarts with its files.
+check_blocks() {
+  local available
+  info "namespace/$namespace" || { failed=1; return; }
+  get available data_avail_pct && ((available <= 1)) || return 0
+  true > __MISSED_WRITES_FILE__
+  each_namespace forget_unless none
+}
+# guard HOST
+guard() {
+  local failed
+  while kill -0 "$watcher"; do
+    failed=
+    connect "$1" "$__SERVICE_PORT_VARIABLE__" || failed=1
+    while [[ ! $failed ]] && kill -0 "$watcher"; do
+      each_namespace check_blocks
+      [[ $failed ]] || read -r -t 1 <&3
+    done
+    sleep 2
+  done
+}
+declare -A guarded=()
+guard_seeds() {
+  local name host watcher=$BASHPID
+  while read -r name host _; do
+    [[ $name == mesh-seed-address-port && $host != "$POD_NAME".* && ! ${guarded[$host]} ]] || continue
+    guarded[$host]=1
+    guard "$host" 3>&- &
+  done < /configmap/aerospike.conf
+}
 unmark() { for path in $paths; do rm -f -- "$path"__EMPTIED_SUFFIX__; done; }
 watch() {
   local minimum seen='' now attempts=0
@@ -149,6 +183,7 @@ watch() {
       each_namespace forget_unless "$now"
       seen=$now attempts=1
     fi
+    if ((attempts > 0)); then guard_seeds; fi
     if ((attempts > 0 && minimum >= 2)) && read_key false &&
       ((attempts++ < 10 || attempts % 30 == 0)) && (record); then
       attempts=0
@@ -257,6 +292,9 @@ read_files
 case $0 in
   watch) while sleep 1; do watch; done ;;
   record) record ;;
-  decide) each_namespace decide ;;
+  decide)
+    if [[ -e __MISSED_WRITES_FILE__ ]]; then each_namespace forget_unless none; fi
+    each_namespace decide
+    rm -f __MISSED_WRITES_FILE__ ;;
 esac
 exit 0

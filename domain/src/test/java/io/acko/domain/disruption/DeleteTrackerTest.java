@@ -104,7 +104,7 @@ class DeleteTrackerTest {
   void podWithANewVolumeIsMarkedAgainOnlyByAFurtherDelete() {
     delete("demo-0-0", 1);
     replaceWithEmptyPod(cluster, POD);
-    cluster.joined("B1").reporting(FILE, "f");
+    cluster.joined("B1").reporting(FILE, "f").pod(POD).responses().set("statistics/uptime", "5");
 
     delete("demo-0-0", 1);
     delete("demo-0-0", 1);

@@ -10,6 +10,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -32,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(60)
 class SurplusScriptTest {
   private static final int WAITS = 75;
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final String WITNESS = "test.dat.acko-witness";
   private static final String STABLE =
       "cluster_size=3;cluster_key=A0;cluster_generation=7;uptime=100;system_free_mem_pct=80;"
@@ -64,17 +67,26 @@ class SurplusScriptTest {
     }
 
     private void serve() {
-      while (!socket.isClosed()) {
-        try (Socket client = socket.accept()) {
-          DataInputStream in = new DataInputStream(client.getInputStream());
-          while (!values.containsKey("silent")) {
-            String request = new String(in.readNBytes((int) in.readLong()), ISO_8859_1).strip();
-            String response = "\2\1\0\0\0\0\0\0" + request + "\t" + respond(request) + "\n";
-            client.getOutputStream().write(response.getBytes(ISO_8859_1));
-          }
-        } catch (IOException closed) {
-          // The script has disconnected, or the test has ended.
+      try {
+        while (!socket.isClosed()) {
+          Socket client = socket.accept();
+          Thread.ofVirtual().start(() -> serve(client));
         }
+      } catch (IOException closed) {
+        // The test has ended.
+      }
+    }
+
+    private void serve(Socket client) {
+      try (client) {
+        DataInputStream in = new DataInputStream(client.getInputStream());
+        while (!values.containsKey("silent")) {
+          String request = new String(in.readNBytes((int) in.readLong()), ISO_8859_1).strip();
+          String response = "\2\1\0\0\0\0\0\0" + request + "\t" + respond(request) + "\n";
+          client.getOutputStream().write(response.getBytes(ISO_8859_1));
+        }
+      } catch (IOException closed) {
+        // The script has disconnected.
       }
     }
 
@@ -176,6 +188,7 @@ class SurplusScriptTest {
           2 | namespaces=other
           2 | migrate_rx_partitions_remaining=1
           2 | stop_writes=true
+          0 | write-commit-level-override=master
           2 | cluster_key=C0
           2 | node=A2
           2 | silent=true
@@ -189,6 +202,49 @@ class SurplusScriptTest {
     nodes.forEach(one -> one.set(STABLE + ";node=A1;" + WITHOUT_POD));
 
     assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @Test
+  @Tag("full")
+  void watchKeepsAWitnessOnlyUntilAnotherServerRunsOutOfBlocks() throws Exception {
+    Process watch = start("watch");
+    try {
+      awaitWitness(true);
+      nodes.getLast().set("data_avail_pct=0");
+      awaitWitness(false);
+    } finally {
+      watch.descendants().forEach(ProcessHandle::destroyForcibly);
+      watch.destroyForcibly().waitFor();
+    }
+
+    nodes.getLast().set("data_avail_pct=80");
+    run("record");
+    nodes.forEach(node -> node.set(WITHOUT_POD));
+
+    assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"min-cluster-size=1", "cluster_key=C0;cluster_size=1"})
+  @Tag("full")
+  void watchRemovesTheWitnessOfAServerThatCanServeWithoutTheOthers(String state) throws Exception {
+    Process watch = start("watch");
+    try {
+      awaitWitness(true);
+      nodes.getFirst().set(state);
+      awaitWitness(false);
+    } finally {
+      watch.descendants().forEach(ProcessHandle::destroyForcibly);
+      watch.destroyForcibly().waitFor();
+    }
+
+    assertThat(directory.resolve(WITNESS)).doesNotExist();
+  }
+
+  private void awaitWitness(boolean exists) throws InterruptedException {
+    while (Files.exists(directory.resolve(WITNESS)) != exists) {
+      Thread.sleep(POLL_INTERVAL);
+    }
   }
 
   @Test
@@ -264,8 +320,16 @@ class SurplusScriptTest {
     return code == WAITS ? "waits" : "keeps";
   }
 
-  /** The script ends with {@link #WAITS} where it would wait for the other servers. */
   private int run(String task) throws IOException, InterruptedException {
+    Process process = start(task);
+    String output = new String(process.getInputStream().readAllBytes(), ISO_8859_1);
+    assertThat(process.waitFor()).as(output).isIn(0, WAITS);
+    assertThat(output.lines()).allMatch(line -> line.startsWith("aerospike-surplus: "));
+    return process.exitValue();
+  }
+
+  /** The script ends with {@link #WAITS} where it would wait for the other servers. */
+  private Process start(String task) throws IOException {
     String script =
         SurplusScript.TEXT
             .replace("/etc/aerospike", directory + "/etc")
@@ -281,11 +345,7 @@ class SurplusScriptTest {
     builder
         .environment()
         .put(MigrationAgent.PORT_VARIABLE, String.valueOf(nodes.getFirst().socket.getLocalPort()));
-    Process process = builder.start();
-    String output = new String(process.getInputStream().readAllBytes(), ISO_8859_1);
-    assertThat(process.waitFor()).as(output).isIn(0, WAITS);
-    assertThat(output.lines()).allMatch(line -> line.startsWith("aerospike-surplus: "));
-    return process.exitValue();
+    return builder.start();
   }
 
   private String conf(String storage) {

@@ -13,7 +13,6 @@ import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
-import io.acko.domain.state.storage.SurplusRecords;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Store;
@@ -73,7 +72,6 @@ public record StoreInspection(
             .flatMap(all -> NamespaceStorage.named(all, namespace));
     if (store.emptied()
         || hasStartedWithoutData()
-        || SurplusRecords.hasStartedEmpty(observed, pod, namespace)
         || storage.filter(NamespaceStorage::startsEmpty).isPresent()) {
       return false;
     }

@@ -10,12 +10,14 @@ import io.acko.domain.observation.ObservedContents;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.SurplusRecords;
 import io.acko.domain.status.DeleteHistory;
 import io.acko.domain.status.DeleteHistory.Report;
 import io.acko.domain.status.KnownDeletes;
 import io.acko.domain.status.RecordedServer;
 import io.acko.domain.status.Store;
 import io.acko.domain.status.Truncation;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -33,6 +35,9 @@ import java.util.stream.Stream;
  * delete or truncation therefore marks all pods, and each stays marked until it has started empty.
  */
 final class DeleteTracker {
+  /** A running operator sees a new server within this time. */
+  private static final Duration JUST_STARTED = Duration.ofSeconds(30);
+
   private final SafetyContext facts;
   private final NamespaceRecords records;
   private final KnownDeletes before;
@@ -44,6 +49,9 @@ final class DeleteTracker {
 
   /** The pods that this observation first shows to have started from a marked store. */
   private final List<String> started = new ArrayList<>();
+
+  /** Whether the servers have counted a delete that the history may lack. */
+  private boolean hasCountedDeletes;
 
   private DeleteTracker(SafetyContext facts, NamespaceRecords records, KnownDeletes before) {
     this.facts = facts;
@@ -101,7 +109,8 @@ final class DeleteTracker {
 
   private KnownDeletes update() {
     SortedMap<String, Long> counts = counts();
-    if (!before.counts().entrySet().containsAll(counts.entrySet())) {
+    hasCountedDeletes = !before.counts().entrySet().containsAll(counts.entrySet());
+    if (hasCountedDeletes) {
       podsWithFiles().forEach(pod -> stores.computeIfAbsent(pod, this::storeAtDelete));
     }
     List.copyOf(stores.keySet()).forEach(this::followServer);
@@ -166,17 +175,54 @@ final class DeleteTracker {
     if (facts.node(name).known().isEmpty() || isRefillUndecided(name)) {
       return;
     }
-    RecordedServer server =
-        new RecordedServer(pod.get().uid(), pod.get().containers().containerRunId());
-    if (!server.isOtherProcessThan(store.server())) {
+    if (!hasNewServer(name, store)) {
       // The kubelet can report the container later than the server responds.
-      stores.put(name, store.server().container().isEmpty() ? store.withServer(server) : store);
-    } else if (servers.containsKey(name) && inspect(name, store).mayHaveBeenLoaded()) {
+      boolean lacksContainer = store.server().container().isEmpty();
+      stores.put(name, lacksContainer ? store.withServer(serverOf(pod.get())) : store);
+    } else if (!servers.containsKey(name)) {
+      stores.remove(name);
+    } else if (inspect(name, store).mayHaveBeenLoaded() && !hasOnlyStartedEmpty(name)) {
       started.add(name);
+      stores.put(name, presentStore(name));
+    } else if (hasCountedDeletes && hasServedUnobserved(name)) {
       stores.put(name, presentStore(name));
     } else {
       stores.remove(name);
     }
+  }
+
+  private boolean hasNewServer(String name, Store store) {
+    return facts.node(name).known().isPresent()
+        && facts
+            .pod(name)
+            .filter(pod -> serverOf(pod).isOtherProcessThan(store.server()))
+            .isPresent();
+  }
+
+  private static RecordedServer serverOf(ObservedPod pod) {
+    return new RecordedServer(pod.uid(), pod.containers().containerRunId());
+  }
+
+  /**
+   * A server tells only of its own start. If the operator has missed the starts of several pods,
+   * their earlier servers may have stopped together and loaded their files.
+   */
+  private boolean hasOnlyStartedEmpty(String pod) {
+    return SurplusRecords.hasStartedEmpty(facts.observed(), pod, records.name())
+        && before.stores().entrySet().stream()
+                .filter(one -> hasNewServer(one.getKey(), one.getValue()))
+                .count()
+            <= 1;
+  }
+
+  /** Returns whether some of the counted deletes may be from after the start of this server. */
+  private boolean hasServedUnobserved(String pod) {
+    return Objects.requireNonNull(servers.get(pod)).deletes() > 0
+        || !facts
+            .node(pod)
+            .flatMap(node -> node.host().uptime())
+            .map(time -> time.compareTo(JUST_STARTED) < 0)
+            .is(true);
   }
 
   /** The history may drop an emptied store before the pod's next server responds. */

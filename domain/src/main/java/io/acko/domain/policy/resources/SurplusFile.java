@@ -1,6 +1,7 @@
 package io.acko.domain.policy.resources;
 
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.MissingWrites;
 import io.acko.domain.disruption.facts.SafetyContext;
@@ -41,7 +42,7 @@ final class SurplusFile {
     List<String> allowed =
         candidates.stream()
             .filter(name -> mayAdd || (fits.orElse(true) && before.contains(name)))
-            .filter(name -> !mayHaveMissedWrites(facts, name))
+            .filter(name -> !mayHaveMissedWrites(facts, name) && !commitsOnMaster(facts, name))
             .toList();
     return allowed.isEmpty()
         ? JsonObject.EMPTY
@@ -79,9 +80,17 @@ final class SurplusFile {
     DisruptionState state = context.operatorState().disruption();
     return state.journal().scaleDown().isPresent()
         || state.scaleDownRollback().isPresent()
-        || !state.podsToRestore().isEmpty()
-        || context.topology().statefulSets().stream()
-            .anyMatch(set -> set.replicas() > set.target());
+        || !state.podsToRestore().isEmpty();
+  }
+
+  /** The script tests this too. The entry must agree, because it also decides the warnings. */
+  private static boolean commitsOnMaster(SafetyContext facts, String namespace) {
+    return facts.nodes().stream()
+        .map(node -> node.service().config())
+        .anyMatch(
+            config ->
+                config.has(
+                    RunningConfig.namespace(namespace), "write-commit-level-override", "master"));
   }
 
   private static boolean mayHaveMissedWrites(SafetyContext facts, String namespace) {

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
+import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.storage.SurplusRecords;
+import io.acko.domain.status.Disruption;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.Journal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,14 +54,29 @@ class SurplusFileTest {
   }
 
   @Test
-  void scaleDownWithdrawsThePermissionBeforeItRemovesAPod() {
+  void scaleDownWithdrawsThePermissionOnceItHasRemovedAPod() {
     TestCluster larger = stable(Clusters.persistent(4));
     assertThat(allowed(larger)).isNotEmpty();
+    assertThat(allowed(larger.withUnappliedSpec(Clusters.persistent(3)))).isNotEmpty();
 
-    larger.withUnappliedSpec(Clusters.persistent(3));
+    DisruptionType type = DisruptionRequest.scaleDown("demo-0", 4, "demo-0-3").type();
+    Disruption removal =
+        new Disruption(
+            type,
+            larger.safety().uids(List.of("demo-0-3")),
+            /* wasReady= */ true,
+            TestCluster.KEY,
+            larger.now(),
+            Disruption.Stage.STARTED);
+    larger.operatorState(larger.operatorState().withJournal(_ -> new Journal(List.of(removal))));
 
-    assertThat(allowed(larger)).isEmpty();
-    assertThat(larger.replicasOf("demo-0")).isEqualTo(4);
+    assertThat(allowed(larger.replicas("demo-0", 3).without("demo-0-3").joined("A1"))).isEmpty();
+  }
+
+  @Test
+  void isNotAllowedIfOnlyTheMasterCommitsAWrite() {
+    assertThat(allowed(cluster.reporting("config/test/write-commit-level-override", "master")))
+        .isEmpty();
   }
 
   @Test

@@ -422,7 +422,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     if (!decisions.containsKey(uid)) {
       parseConf(pod)
           .accepted()
-          .ifPresent(conf -> decisions.put(uid, surplus.decide(conf, spec.mounts())));
+          .ifPresent(conf -> decisions.put(uid, surplus.decide(conf, spec.mounts(), spec.port())));
     }
     SurplusGate.Decision decision = decisions.get(uid);
     List<String> allowed =

@@ -8,6 +8,7 @@ import io.acko.adapters.simulation.aerospike.info.InfoHandler;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
 import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.manifest.SurplusScript;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -35,6 +37,9 @@ final class SurplusGate implements MeshListener {
 
   /** The running servers whose pods have the script. */
   private final List<Server> watched = new ArrayList<>();
+
+  /** The servers that have seen another one run out of blocks. They keep no witness. */
+  private final List<Server> withOnlyCopies = new ArrayList<>();
 
   /** The witness of each namespace, by the {@link #id} of its first file. */
   private final Map<String, Witness> witnesses = new TreeMap<>();
@@ -71,6 +76,7 @@ final class SurplusGate implements MeshListener {
   /** Runs the task {@code watch} beside a new server, and marks the namespaces that start empty. */
   void watch(Server server) {
     watched.removeIf(one -> !one.isRunning());
+    withOnlyCopies.retainAll(watched);
     watched.add(server);
     VolumeMounts mounts = server.startParameters().mounts();
     for (ConfBlock namespace : withFiles(server.startParameters().conf())) {
@@ -80,6 +86,15 @@ final class SurplusGate implements MeshListener {
             .namespace(namespace.name())
             .ifPresent(settings -> settings.set("storage-engine." + SurplusRecords.MARKER, 1));
       }
+    }
+  }
+
+  @Override
+  public void full(Server server, StorageUsage usage) {
+    if (usage.outOfBlocks()) {
+      watched.stream()
+          .filter(one -> !one.equals(server) && !withOnlyCopies.contains(one))
+          .forEach(withOnlyCopies::add);
     }
   }
 
@@ -106,11 +121,11 @@ final class SurplusGate implements MeshListener {
       String file = id(server.startParameters().mounts(), paths(namespace).getFirst());
       long factor = server.setting(namespace.name(), "replication-factor");
       Witness earlier = witnesses.get(file);
-      if (server.minClusterSize() < 2
-          || (earlier != null && !earlier.own().equals(Member.of(server)))) {
+      boolean mayRecord = server.minClusterSize() >= 2 && !withOnlyCopies.contains(server);
+      if (!mayRecord || (earlier != null && !earlier.own().equals(Member.of(server)))) {
         witnesses.remove(file);
       }
-      if (server.minClusterSize() >= 2
+      if (mayRecord
           && members.size() > factor
           && members.stream()
               .allMatch(
@@ -129,24 +144,35 @@ final class SurplusGate implements MeshListener {
         && server.isStableMemberOf(size)
         && report(server, namespace, "effective_replication_factor") == factor
         && server.setting(namespace, "replication-factor") == factor
+        && !commitsOnMaster(server, namespace)
         && report(server, namespace, "ns_cluster_size") == size;
   }
 
+  private static boolean commitsOnMaster(Server server, String namespace) {
+    return server
+        .settings()
+        .namespace(namespace)
+        .flatMap(all -> all.get("write-commit-level-override"))
+        .equals(Optional.of("master"));
+  }
+
   /** Starts one run of the task {@code decide}. */
-  Decision decide(ServerConf conf, VolumeMounts mounts) {
-    return new Decision(conf, mounts);
+  Decision decide(ServerConf conf, VolumeMounts mounts, int port) {
+    return new Decision(conf, mounts, port);
   }
 
   /** The decision of one start, about one namespace after the other. */
   final class Decision {
     private final VolumeMounts mounts;
+    private final int port;
     private final List<ConfBlock> undecided;
     private boolean wasProven;
     private boolean wasSilent;
-    private long progress = -1;
     private long progressAt;
 
-    private Decision(ServerConf conf, VolumeMounts mounts) {
+    private Decision(ServerConf conf, VolumeMounts mounts, int port) {
+      this.port = port;
+      this.progressAt = mesh.time().now();
       this.mounts = mounts;
       this.undecided = new ArrayList<>(withFiles(conf));
     }
@@ -165,7 +191,9 @@ final class SurplusGate implements MeshListener {
         boolean isPossible =
             witness != null
                 && allowed.contains(namespace.name())
-                && mesh.hasHeader(mounts.volume(paths.getFirst()), paths.getFirst())
+                && paths.stream().allMatch(path -> mesh.hasHeader(mounts.volume(path), path))
+                && witness.others().stream()
+                    .allMatch(member -> member.server().startParameters().port() == port)
                 && paths.stream().noneMatch(isLocked);
         Proof proof =
             witness != null && isPossible ? examine(witness, namespace.name()) : Proof.IMPOSSIBLE;
@@ -179,7 +207,7 @@ final class SurplusGate implements MeshListener {
         undecided.removeFirst();
         wasProven = false;
         wasSilent = false;
-        progress = -1;
+        progressAt = mesh.time().now();
       }
       return true;
     }
@@ -191,13 +219,10 @@ final class SurplusGate implements MeshListener {
       wasProven = proof == Proof.GIVEN;
       wasSilent = proof == Proof.SILENT;
       long now = mesh.time().now();
-      long total =
-          witness.others().stream()
-              .map(Member::server)
-              .mapToLong(SurplusGate.this::progressOf)
-              .sum();
-      if (total != progress) {
-        progress = total;
+      // The script counts the records that were sent, but the model sends whole partitions at once.
+      List<Server> others = witness.others().stream().map(Member::server).toList();
+      if (others.stream().anyMatch(Server::hasMigrationsLeft)
+          && others.stream().noneMatch(Server::losesLargePackets)) {
         progressAt = now;
       }
       return now - progressAt < SurplusScript.STALL_TIMEOUT.toMillis();
@@ -252,17 +277,6 @@ final class SurplusGate implements MeshListener {
                                 && report(server, name, "data_used_pct")
                                         + SurplusScript.MARGIN_PERCENT
                                     >= limit));
-  }
-
-  private long progressOf(Server server) {
-    return server.namespaces().stream()
-        .map(NodeNamespace::namespace)
-        .filter(_ -> server.isRunning())
-        .mapToLong(
-            name ->
-                report(server, name, "migrate_records_transmitted")
-                    - report(server, name, "migrate_tx_partitions_remaining"))
-        .sum();
   }
 
   /** Returns a statistic of a namespace, as the script reads it. */
