@@ -649,7 +649,7 @@ public enum PersistedKey {
       "/etc/aerospike/missed-writes",
       "a pod",
       Writer.SERVER_CONTAINER,
-      "Shows that another server has run out of free blocks, so that this pod keeps its records "
+      "Shows that another server may have missed writes, so that this pod keeps its records "
           + "at its next start."),
   EMPTIED_NAMESPACES(
       Kind.POD_FILE,

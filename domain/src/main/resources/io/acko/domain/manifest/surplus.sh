@@ -36,7 +36,7 @@ describe_namespace() {
     get records migrate_records_transmitted && get used data_used_pct &&
     get stop storage-engine.stop-writes-used-pct && get evict storage-engine.evict-used-pct &&
     get memory stop-writes-sys-memory-pct || return
-  ((progress += records - sending - receiving, uncopied += fresh))
+  ((progress += records - sending - receiving))
   if ((sending + receiving > 0)); then migrates=1; fi
   used=$((used + __MARGIN_PERCENT__))
   if ((stop > 0 && used >= stop || evict > 0 && used >= evict)) ||
@@ -49,12 +49,13 @@ describe_namespace() {
     [[ ";$value;" != *';write-commit-level-override=master;'* ]]; then
     replicated+=" $1=$factor"
   fi
+  if ((fresh > 0)); then replicated=" $1=fresh$replicated"; fi
 }
-# Prints "ID SIZE KEY GENERATION UPTIME MINIMUM PROGRESS UNCOPIED STATE NAMESPACE=FACTOR...".
-# UNCOPIED counts the partitions of which the last rebalance found no copy.
+# Prints "ID SIZE KEY GENERATION UPTIME MINIMUM PROGRESS STATE NAMESPACE=FACTOR...".
+# It adds "NAMESPACE=fresh" if the last rebalance found no copy of some partition.
 describe() {
   local IFS=$' \t\n;' id size key generation uptime free threads minimum names name
-  local progress=0 uncopied=0 migrates='' crowded='' full='' replicated='' state=stable
+  local progress=0 migrates='' crowded='' full='' replicated='' state=stable
   connect "$1" "$__SERVICE_PORT_VARIABLE__" && info node && [[ $value =~ $formed ]] && id=$value &&
     info statistics && get size cluster_size && get key cluster_key '([0-9A-F]+)' &&
     get generation cluster_generation && get uptime uptime && get free system_free_mem_pct &&
@@ -70,11 +71,11 @@ describe() {
     if [[ $crowded ]]; then state=crowded; fi
     if ((threads == 0)); then state=held; fi
   fi
-  echo "$id $size $key $generation $uptime $minimum $progress $uncopied $state$replicated"
+  echo "$id $size $key $generation $uptime $minimum $progress $state$replicated"
 }
 # ask HOST: sets the variables that describe prints. A connection attempt can hang.
 ask() {
-  read -r id size key generation uptime minimum progress uncopied state replicated \
+  read -r id size key generation uptime minimum progress state replicated \
     < <(timeout __QUERY_SECONDS__ bash -c "$__SCRIPT_VARIABLE__" describe "$1" 2>/dev/null)
 }
 
@@ -139,12 +140,17 @@ forget_unless() {
   read -r _ recorded _ < "$witness"
   [[ $recorded == "$1" ]] || rm -f -- "$witness"
 } 2>/dev/null
-# A replica without a free block misses writes, and nothing shows that once it has room again. This
-# server may then have the only copy of those writes, until it restarts with its files.
-check_blocks() {
-  local available
+# A replica misses writes while it has no free block, or its write queue is 192 blocks above its limit
+# (replica_write.c). Nothing shows that later. This server may then have the only copy of those
+# writes, until it restarts with its files.
+check_replica() {
+  local available=100 queued=0
   info "namespace/$namespace" || { failed=1; return; }
-  get available data_avail_pct && ((available <= 1)) || return 0
+  get available data_avail_pct
+  while [[ $value =~ write_q=([1-9][0-9]{0,8})(.*) ]]; do
+    queued=$((queued + BASH_REMATCH[1])) value=${BASH_REMATCH[2]}
+  done
+  ((available <= 1 || queued >= 128)) || return 0
   true > __MISSED_WRITES_FILE__
   each_namespace forget_unless none
 }
@@ -155,7 +161,7 @@ guard() {
     failed=
     connect "$1" "$__SERVICE_PORT_VARIABLE__" || failed=1
     while [[ ! $failed ]] && kill -0 "$watcher"; do
-      each_namespace check_blocks
+      each_namespace check_replica
       [[ $failed ]] || read -r -t 1 <&3
     done
     sleep 2
@@ -223,7 +229,8 @@ examine() {
     ((size == old_size - 1 && generation == was + 1)) && [[ ${agreed:-$key} == "$key" ]] || return 2
     agreed=$key
     # The namespace shows the new cluster a moment later than the node.
-    [[ $state == stable && $uncopied == 0 && " $replicated " == *" $namespace=$factor "* ]] || result=1
+    [[ $state == stable && " $replicated " == *" $namespace=$factor "* &&
+      " $replicated " != *" $namespace=fresh "* ]] || result=1
   done
   was_silent=$silent
   return "$result"

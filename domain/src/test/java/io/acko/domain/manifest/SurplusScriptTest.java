@@ -205,12 +205,28 @@ class SurplusScriptTest {
   }
 
   @Test
+  void lostPartitionsOfAnotherNamespaceDoNotMatter() throws Exception {
+    leave();
+
+    for (Node node : nodes) {
+      String fields = node.respond("statistics");
+      node.values.put("namespace/test", fields);
+      node.values.put(
+          "namespace/cache", fields.replace("fresh_partitions=0", "fresh_partitions=9"));
+      node.values.put("namespaces", "cache;test");
+    }
+
+    assertThat(decide()).isEqualTo("empty");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"data_avail_pct=0", "file[0].write_q=64;file[1].write_q=64"})
   @Tag("full")
-  void watchKeepsAWitnessOnlyUntilAnotherServerRunsOutOfBlocks() throws Exception {
+  void watchKeepsAWitnessOnlyUntilAnotherServerMayHaveMissedWrites(String state) throws Exception {
     Process watch = start("watch");
     try {
       awaitWitness(true);
-      nodes.getLast().set("data_avail_pct=0");
+      nodes.getLast().set(state);
       awaitWitness(false);
     } finally {
       watch.descendants().forEach(ProcessHandle::destroyForcibly);

@@ -1,5 +1,6 @@
 package io.acko.domain.disruption.tracking;
 
+import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.disruption.records.ClusterTruncations;
 import io.acko.domain.disruption.records.NamespaceReports;
 import io.acko.domain.status.Truncation;
@@ -22,7 +23,7 @@ final class TruncationTracker {
       TruncationReplay before, NamespaceReports reports, List<String> started) {
     Optional<Long> oldest =
         Stream.concat(before.oldest().stream(), timesInEffect(reports)).min(Long::compare);
-    if (oldest.isEmpty()) {
+    if (oldest.isEmpty() || resolvesByGeneration(reports)) {
       return TruncationReplay.NONE;
     }
     List<String> pods =
@@ -33,6 +34,19 @@ final class TruncationTracker {
         : ClusterTruncations.of(reports.observed(), reports.name())
             .map(cluster -> inCluster(waiting, cluster))
             .orElse(waiting);
+  }
+
+  /**
+   * With this policy, a truncated copy can win over a newer record of the same key. A repeated
+   * truncation would then remove that key (measured on 8.1.2).
+   */
+  private static boolean resolvesByGeneration(NamespaceReports reports) {
+    String section = RunningConfig.namespace(reports.name());
+    return reports.observed().pods().stream()
+        .flatMap(pod -> reports.observed().node(pod.name()).known().stream())
+        .anyMatch(
+            node ->
+                node.service().config().has(section, "conflict-resolution-policy", "generation"));
   }
 
   private static Stream<Long> timesInEffect(NamespaceReports reports) {

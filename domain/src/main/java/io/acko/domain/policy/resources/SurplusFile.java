@@ -61,10 +61,19 @@ final class SurplusFile {
       return List.of();
     }
     Map<String, Integer> factors = ReplicationFactors.of(spec).byNamespace();
-    return NamespaceStorage.of(spec, context.names())
+    List<NamespaceStorage> stored =
+        NamespaceStorage.of(spec, context.names())
+            .filter(storage -> !lifecycle.cacheNamespaces().contains(storage.name()))
+            .toList();
+    // The records of a namespace with one replica are unavailable for as long as the pod waits.
+    if (stored.stream()
+        .anyMatch(
+            one -> one.canRestoreDeletedRecords() && factors.getOrDefault(one.name(), 1) == 1)) {
+      return List.of();
+    }
+    return stored.stream()
         .filter(storage -> storage.fileSize().isPresent() && !storage.startsEmpty())
         .map(NamespaceStorage::name)
-        .filter(name -> !lifecycle.cacheNamespaces().contains(name))
         .filter(name -> factors.getOrDefault(name, 1) > 1)
         .filter(name -> factors.getOrDefault(name, 1) < spec.size())
         .distinct()

@@ -14,6 +14,7 @@ import io.acko.domain.status.Journal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -105,6 +106,21 @@ class SurplusFileTest {
     cluster.pod("demo-0-0").responses().set("namespace/test/objects", "100");
 
     assertThat(allowed(cluster)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"[], false", "[single], true"})
+  void podDoesNotWaitWhileItsOnlyCopiesAreUnavailable(String caches, boolean isAllowed) {
+    String edit =
+        """
+        {lifecycle: {cacheNamespaces: %s}, aerospikeConfig: {namespaces: [
+          {name: test, replication-factor: 2, storage-engine: {type: device, file: /opt/aerospike/data/test.dat, filesize: 2G}},
+          {name: single, replication-factor: 1, storage-engine: {type: device, file: /opt/aerospike/data/single.dat, filesize: 2G}}]}}
+        """;
+    ClusterSpec spec =
+        ClusterSpec.read(cluster.spec().document().overlaidBy(Doc.of(edit.formatted(caches))));
+
+    assertThat(allowed(stable(spec))).isEqualTo(isAllowed ? List.of("test") : List.of());
   }
 
   @Test

@@ -72,6 +72,18 @@ class TruncationPolicyTest {
     assertThat(truncations("<empty>", 0)).isEmpty();
   }
 
+  @Test
+  void truncationIsNotRepeatedIfAnOldCopyCanWinOverANewRecord() {
+    cluster.reporting("config/test/conflict-resolution-policy", "generation");
+    truncations("test|a=500", 500);
+
+    cluster.pod(POD).restartContainer();
+    truncations("test|a=500", 0);
+
+    assertThat(truncations("test|a=500", 0)).isEmpty();
+    assertThat(history().report()).isPresent();
+  }
+
   /** Lets every server report this state, and returns the commands of the next reconcile. */
   private List<AdminCommand> truncations(String stored, long inEffect) {
     cluster
