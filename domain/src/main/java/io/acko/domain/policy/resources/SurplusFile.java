@@ -5,7 +5,9 @@ import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.MissingWrites;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.records.NamespaceReports;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
@@ -42,6 +44,10 @@ final class SurplusFile {
     List<String> allowed =
         candidates.stream()
             .filter(name -> mayAdd || (fits.orElse(true) && before.contains(name)))
+            .filter(
+                name ->
+                    fits.isEmpty()
+                        || !reachesEvictionThreshold(context, name, before.contains(name)))
             .filter(name -> !mayHaveMissedWrites(facts, name) && !commitsOnMaster(facts, name))
             .toList();
     return allowed.isEmpty()
@@ -90,6 +96,32 @@ final class SurplusFile {
     return state.journal().scaleDown().isPresent()
         || state.scaleDownRollback().isPresent()
         || !state.podsToRestore().isEmpty();
+  }
+
+  /**
+   * The forecast ignores the threshold while no record has a TTL. But a server that is filled
+   * beyond its threshold never counts its records without a TTL, so its next restart would wait in
+   * vain.
+   */
+  private static boolean reachesEvictionThreshold(
+      ReconcileContext context, String namespace, boolean wasAllowed) {
+    NamespaceReports reports = new NamespaceReports(context.observed(), namespace);
+    List<String> members = context.safety().members();
+    int used =
+        members.stream()
+            .flatMap(pod -> reports.of(pod).stream())
+            .mapToInt(one -> one.storage().usedPercent().known().orElse(0))
+            .max()
+            .orElse(0);
+    double withCopies =
+        (used + (wasAllowed ? 1.0 : 2.0)) * members.size() / Math.max(1, members.size() - 1);
+    return ServerConfig.ofRacks(context.spec())
+        .flatMap(
+            config ->
+                config.withoutSeeds(context.names(), context.spec()).blocks("namespace").stream())
+        .filter(block -> block.label().equals(List.of(namespace)))
+        .mapToLong(CapacitySetting.EVICT_USED::in)
+        .anyMatch(threshold -> threshold > 0 && withCopies >= threshold);
   }
 
   /** The script tests this too. The entry must agree, because it also decides the warnings. */

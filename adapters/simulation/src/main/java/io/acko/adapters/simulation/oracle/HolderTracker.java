@@ -230,6 +230,10 @@ public final class HolderTracker implements Oracle, MeshListener {
         .noneMatch(one -> one.areCoveredBy(volumesOf(group)));
   }
 
+  boolean stillHasContent(Volume volume) {
+    return servers.containsKey(volume);
+  }
+
   List<Volume> volumesOf(List<Server> group) {
     return servers.entrySet().stream()
         .filter(entry -> group.contains(entry.getValue()))

@@ -8,6 +8,7 @@ import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,6 +30,10 @@ public final class NeedlessOutageOracle implements Oracle, MeshListener {
   private final Mesh mesh;
   private final HolderTracker tracker;
   private final OracleViolations violations;
+
+  /** The volumes of the servers on all sides of a split, until they are in one stable cluster. */
+  private final List<Holders.Volume> servedApart = new ArrayList<>();
+
   private Optional<Instant> outageSince = Optional.empty();
 
   /**
@@ -76,7 +81,33 @@ public final class NeedlessOutageOracle implements Oracle, MeshListener {
     lastDisturbance = Optional.of(engine.now());
   }
 
+  /** Each side of a split accepts writes that the other side lacks, until they have migrated. */
+  private void trackSplits() {
+    List<Server> serving =
+        mesh.running().stream().filter(one -> one.clusterView().size() > 0).toList();
+    if (serving.stream()
+            .filter(one -> one.isStableMemberOf(one.clusterView().size()))
+            .map(one -> one.clusterView().key())
+            .distinct()
+            .count()
+        > 1) {
+      tracker.volumesOf(serving).stream()
+          .filter(one -> !servedApart.contains(one))
+          .forEach(servedApart::add);
+    } else if (serving.stream().allMatch(one -> one.isStableMemberOf(serving.size()))
+        && haveAllWrites(serving)) {
+      servedApart.clear();
+    }
+  }
+
+  private boolean haveAllWrites(List<Server> group) {
+    return tracker
+        .volumesOf(group)
+        .containsAll(servedApart.stream().filter(tracker::stillHasContent).toList());
+  }
+
   private void check() {
+    trackSplits();
     if (tracker.policy().overridden()) {
       markDisturbance();
       outageSince = Optional.empty();
@@ -107,6 +138,7 @@ public final class NeedlessOutageOracle implements Oracle, MeshListener {
     return !group.isEmpty()
         && server.minClusterSize() > group.size()
         && !tracker.lacksPodsOfRecreatedCluster(group)
+        && haveAllWrites(group)
         && (lastDisturbance.isEmpty() ? tracker.isComplete(group) : tracker.isKnownComplete(group));
   }
 

@@ -14,8 +14,11 @@ import io.acko.application.reconcile.ReconcileRunResult;
 import io.acko.domain.reconcile.report.NamespaceStatusCalculator;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.KnownDeletes;
 import io.acko.domain.status.NamespaceStatus;
 import io.acko.domain.status.Reason;
+import io.acko.domain.status.Store;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -247,9 +250,25 @@ public final class Simulation implements OperatorListener {
         env.user().cluster().map(one -> one.clusterStatus()).orElse(ClusterStatus.NONE);
     long records = status.namespaces().values().stream().mapToLong(NamespaceStatus::records).sum();
     return records < NamespaceStatusCalculator.EXACT_RECORDS
+        || awaitsFirstDelete(status.operatorState().disruption())
         || status.problem(Reason.RECORDS_EVICTED).isPresent()
         || status.problems().stream()
             .anyMatch(problem -> problem.message().contains("still freeing space and counting"));
+  }
+
+  /** The first delete after a pod has started empty is recorded, because it changes that pod. */
+  private static boolean awaitsFirstDelete(DisruptionState state) {
+    return state.namespaces().entrySet().stream()
+        .anyMatch(
+            one ->
+                one.getValue().stores().values().stream().anyMatch(Store::hasFileOnPvc)
+                    && !state
+                        .deletes()
+                        .namespaces()
+                        .getOrDefault(one.getKey(), KnownDeletes.NONE)
+                        .stores()
+                        .keySet()
+                        .containsAll(one.getValue().stores().keySet()));
   }
 
   /** Requires that the idle cluster causes no writes. */

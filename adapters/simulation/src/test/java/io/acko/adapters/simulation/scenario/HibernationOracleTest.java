@@ -115,8 +115,8 @@ class HibernationOracleTest {
     assertThat(cluster.oracles().violations().all())
         .extracting(OracleViolation::message)
         .satisfiesExactly(
-            first -> assertThat(first).contains("had not restarted it"),
-            second -> assertThat(second).contains("had not restarted it"),
+            first -> assertThat(first).contains("without a restart by the operator"),
+            second -> assertThat(second).contains("without a restart by the operator"),
             third -> assertThat(third).contains("with the last copy"));
   }
 

@@ -59,7 +59,7 @@ class HistoryScenarioTest {
   @Tag("full")
   void historyOracleDetectsRewrittenKeysThatLoseByGeneration() {
     cluster.expectViolations("HistoryOracle");
-    spec.pvcs(true).conflictsByGeneration();
+    spec.pvcs(true).keep(true).conflictsByGeneration();
     create();
 
     spec.pullSecret("now");

@@ -37,7 +37,9 @@ final class RefillBugs {
     };
   }
 
-  /** Also authorizes the wipe of a pod that replaces a failed one. */
+  /**
+   * Also authorizes the wipe of a pod that replaces a failed one, before its records are copied.
+   */
   static InjectedBug wipesAfterCrash() {
     return new InjectedBug() {
       private Optional<ObservedCluster> latest = Optional.empty();
@@ -95,7 +97,7 @@ final class RefillBugs {
         new WriteStep.Annotate(
             new ObjectRef(ObjectKind.POD, pod.name()),
             ObjectNames.REFILL_COMMAND,
-            "refill " + key + " false test " + peers,
+            "refill " + key + " true test " + peers,
             new WritePrecondition(pod.uid(), pod.version())));
   }
 }

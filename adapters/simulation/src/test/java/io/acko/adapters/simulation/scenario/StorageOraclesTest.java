@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.engine.decision.ChoiceScript;
 import io.acko.adapters.simulation.engine.decision.FiredChoice;
 import io.acko.adapters.simulation.engine.decision.RandomChoice.Setting;
@@ -10,6 +11,7 @@ import io.acko.adapters.simulation.kubernetes.NodeCapacity;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.oracle.OracleViolation;
 import io.acko.adapters.simulation.scenario.Scenario.SetupHook;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedRefill;
 import java.time.Duration;
 import java.util.List;
@@ -66,7 +68,11 @@ class StorageOraclesTest {
   @Test
   @Tag("full")
   void detectsRestartThatKeepsDeletedRecords() {
-    assertThat(oracles(Simulation.run(REFILL.with(RefillBugs.keepsTheData()))))
+    // With this setting, no pod empties its storage by itself.
+    JsonObject onMaster = JsonObject.of("write-commit-level-override", "master");
+    Scenario scenario = REFILL.with(env -> env.user().spec().namespaceParameters(onMaster));
+
+    assertThat(oracles(Simulation.run(scenario.with(RefillBugs.keepsTheData()))))
         .contains("ResurrectionOracle");
   }
 
@@ -81,8 +87,20 @@ class StorageOraclesTest {
                     () -> {
                       StoredObject pod = env.user().pods().getFirst();
                       // The new pod is pending for long enough that the operator sees it before it
-                      // starts.
+                      // starts. Its records are not surplus by then, because the migrations are
+                      // slow.
                       new NodeFaults(env).limitCapacity(NodeCapacity.FULL, Duration.ofMinutes(1));
+                      env.aerospike()
+                          .mesh()
+                          .setMigrationRate(
+                              MeshSettings.migratingIn(Duration.ofMinutes(4)).migrationRate());
+                      env.engine()
+                          .after(
+                              Duration.ofMinutes(2),
+                              () ->
+                                  env.aerospike()
+                                      .mesh()
+                                      .setMigrationRate(MeshSettings.fast().migrationRate()));
                       env.aerospike().kill(pod.key());
                       env.user().delete(Kinds.POD, pod.key().name());
                     });
