@@ -125,6 +125,7 @@
                 <test>io.acko.domain.disruption.DataLossDetectorTest</test>
                 <test>io.acko.domain.disruption.DataLossOverrideTest</test>
                 <test>io.acko.domain.disruption.DeferredFactorsTest</test>
+                <test>io.acko.domain.disruption.DeleteTrackerTest</test>
                 <test>io.acko.domain.disruption.EarlierConfigurationsTest</test>
                 <test>io.acko.domain.disruption.EffectTest</test>
                 <test>io.acko.domain.disruption.LoweredFactorsTest</test>
@@ -144,6 +145,7 @@
                 <test>io.acko.domain.policy.preflight.SuccessorCheckTest</test>
                 <test>io.acko.domain.policy.preflight.SuccessorNeedsTest</test>
                 <test>io.acko.domain.policy.resources.RepairPolicyTest</test>
+                <test>io.acko.domain.policy.runtime.TruncationPolicyTest</test>
                 <test>io.acko.domain.reconcile.OutcomeEvaluatorRulesTest</test>
               </targetTests>
               <excludedTestClasses>

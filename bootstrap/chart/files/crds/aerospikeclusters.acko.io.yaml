@@ -804,9 +804,10 @@ spec:
                       \ which can bring deleted records back. With Refill, the pod\
                       \ returns empty and is filled from the other replicas; this\
                       \ requires a replication factor of at least 2. Without a value,\
-                      \ the pod keeps its records. An explicit Keep also turns off\
-                      \ the problem DeletedRecordsMayHaveReturned, and the operator\
-                      \ then repeats no truncation."
+                      \ a pod with data files returns empty after any restart, if\
+                      \ the other pods can hold every replica. An explicit Keep turns\
+                      \ that off. It also turns off the problem DeletedRecordsMayHaveReturned,\
+                      \ and the operator then repeats no truncation."
                     enum:
                     - "Keep"
                     - "Refill"

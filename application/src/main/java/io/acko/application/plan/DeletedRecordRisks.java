@@ -83,7 +83,8 @@ public final class DeletedRecordRisks {
     return simulated
         ? risks(
             DeletedRecords.possible(cluster, operation),
-            "if it has had deletes, truncations or evictions, " + consequence)
+            "if it has had deletes, truncations or evictions, and a pod cannot start empty, "
+                + consequence)
         : Stream.concat(
             risks(
                 DeletedRecords.reported(cluster, operation),

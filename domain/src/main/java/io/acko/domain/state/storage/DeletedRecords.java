@@ -40,7 +40,9 @@ public final class DeletedRecords {
             .filter(namespace -> namespace.getValue().hasDeletes())
             .map(namespace -> namespace.getKey())
             .toList();
-    return withDeletes.isEmpty() ? List.of() : atRisk(observed, run, withDeletes::contains);
+    return withDeletes.isEmpty()
+        ? List.of()
+        : atRisk(observed, run, name -> withDeletes.contains(name) && !startsEmpty(observed, name));
   }
 
   /**
@@ -54,10 +56,14 @@ public final class DeletedRecords {
         run,
         name ->
             !reported.contains(name)
+                && !startsEmpty(observed, name)
                 && observed.pods().stream().anyMatch(pod -> !isKnown(observed, pod.name(), name)));
   }
 
-  /** Returns all namespaces at risk, whether or not they have had deletes. */
+  /**
+   * Returns all namespaces at risk, whether or not they have had deletes, or have room for a pod to
+   * start empty.
+   */
   public static List<String> possible(ObservedCluster observed, Optional<OperationState> run) {
     return atRisk(observed, run, _ -> true);
   }
@@ -92,7 +98,6 @@ public final class DeletedRecords {
             .filter(NamespaceStorage::canRestoreDeletedRecords)
             .map(NamespaceStorage::name)
             .filter(selected)
-            .filter(name -> !startsEmpty(observed, name))
             .distinct()
             .toList();
   }
