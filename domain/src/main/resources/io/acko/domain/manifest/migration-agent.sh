@@ -101,6 +101,7 @@ case $0 in
   await-fill) await_fill "$1"; exit ;;
   leave)
     # The cluster may have become stable less than a second ago.
+    # shellcheck disable=SC2016 # the inner shell expands the variable
     timeout __HOOK_SECONDS__ bash -c 'eval "$__SURPLUS_VARIABLE__"' record &
     leave; wait; exit 0 ;;
   hold) request_hold "$1" "$2"; exit ;;
