@@ -6,7 +6,7 @@ import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.StartFailures;
 import io.acko.domain.observation.StartupFiles;
-import io.acko.domain.state.storage.SurplusRecords;
+import io.acko.domain.state.topology.SurplusRecords;
 import java.util.List;
 import java.util.Map;
 

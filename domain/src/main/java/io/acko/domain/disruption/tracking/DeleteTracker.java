@@ -10,7 +10,7 @@ import io.acko.domain.observation.ObservedContents;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.state.storage.ClusterPvcs;
-import io.acko.domain.state.storage.SurplusRecords;
+import io.acko.domain.state.topology.SurplusRecords;
 import io.acko.domain.status.DeleteHistory;
 import io.acko.domain.status.DeleteHistory.Report;
 import io.acko.domain.status.KnownDeletes;
@@ -49,9 +49,6 @@ final class DeleteTracker {
 
   /** The pods that this observation first shows to have started from a marked store. */
   private final List<String> started = new ArrayList<>();
-
-  /** Whether the servers have counted a delete that the history may lack. */
-  private boolean hasCountedDeletes;
 
   private DeleteTracker(SafetyContext facts, NamespaceRecords records, KnownDeletes before) {
     this.facts = facts;
@@ -109,11 +106,11 @@ final class DeleteTracker {
 
   private KnownDeletes update() {
     SortedMap<String, Long> counts = counts();
-    hasCountedDeletes = !before.counts().entrySet().containsAll(counts.entrySet());
+    boolean hasCountedDeletes = !before.counts().entrySet().containsAll(counts.entrySet());
     if (hasCountedDeletes) {
       podsWithFiles().forEach(pod -> stores.computeIfAbsent(pod, this::storeAtDelete));
     }
-    List.copyOf(stores.keySet()).forEach(this::followServer);
+    List.copyOf(stores.keySet()).forEach(pod -> followServer(pod, hasCountedDeletes));
     if (!counts.isEmpty() && stores.keySet().containsAll(podsWithFiles())) {
       counts.clear();
     }
@@ -161,8 +158,12 @@ final class DeleteTracker {
         .orElseGet(() -> presentStore(pod));
   }
 
-  /** Judges the start of a new server, once that server responds and so has loaded its files. */
-  private void followServer(String name) {
+  /**
+   * Judges the start of a new server, once that server responds and so has loaded its files.
+   *
+   * @param hasCountedDeletes whether the servers have counted a delete that the history may lack
+   */
+  private void followServer(String name, boolean hasCountedDeletes) {
     Store store = withEvidence(name, Objects.requireNonNull(stores.get(name)));
     stores.put(name, store);
     Optional<ObservedPod> pod = facts.pod(name);

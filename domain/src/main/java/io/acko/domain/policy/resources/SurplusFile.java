@@ -14,7 +14,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.LifecycleSettings;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.NamespaceStorage;
-import io.acko.domain.state.storage.SurplusRecords;
+import io.acko.domain.state.topology.SurplusRecords;
 import io.acko.domain.status.DisruptionState;
 import java.util.List;
 import java.util.Map;

@@ -12,7 +12,7 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
-import io.acko.domain.state.storage.SurplusRecords;
+import io.acko.domain.state.topology.SurplusRecords;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.Reason;
 import io.acko.domain.status.Refill;

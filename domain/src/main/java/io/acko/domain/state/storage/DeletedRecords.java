@@ -5,6 +5,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.OnDemandOperation;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.topology.SurplusRecords;
 import io.acko.domain.status.OperationState;
 import io.acko.domain.status.Reason;
 import java.util.List;

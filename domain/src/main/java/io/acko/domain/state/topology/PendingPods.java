@@ -22,7 +22,6 @@ import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Uid;
-import io.acko.domain.state.storage.SurplusRecords;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.state.storage.SurplusRecords;
+import io.acko.domain.state.topology.SurplusRecords;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.Journal;

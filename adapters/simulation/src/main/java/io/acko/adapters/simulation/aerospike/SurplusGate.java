@@ -12,7 +12,7 @@ import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
 import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.manifest.SurplusScript;
-import io.acko.domain.state.storage.SurplusRecords;
+import io.acko.domain.state.topology.SurplusRecords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

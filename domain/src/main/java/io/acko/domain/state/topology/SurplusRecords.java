@@ -1,4 +1,4 @@
-package io.acko.domain.state.storage;
+package io.acko.domain.state.topology;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.info.RunningConfig;
