@@ -196,7 +196,13 @@ public final class ReconcileCluster {
                 Optional.of(pod + " rejected " + change.text() + ": " + text);
             case AdminCommand.Truncate _ ->
                 Optional.of(pod + " rejected " + sent.command().text() + ": " + text);
-            default -> Optional.empty();
+            case AdminCommand.CorrectMinClusterSize _,
+                AdminCommand.TipClear _,
+                AdminCommand.AlumniReset _,
+                AdminCommand.Recluster _,
+                AdminCommand.EvictionReset _,
+                AdminCommand.UndoTruncation _ ->
+                Optional.empty();
           };
       case AdminCommandOutcome.Unknown(String why) ->
           Optional.of(pod + " did not respond to " + sent.command().text() + ": " + why);
