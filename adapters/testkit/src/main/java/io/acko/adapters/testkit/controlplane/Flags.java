@@ -76,6 +76,12 @@ final class Flags {
   }
 
   static List<String> scheduler(Path kubeconfig) {
-    return List.of("--kubeconfig=" + kubeconfig, "--leader-elect=false", "--secure-port=0");
+    return List.of(
+        "--kubeconfig=" + kubeconfig,
+        "--leader-elect=false",
+        "--secure-port=0",
+        // The scheduler can retry a pod before its cache shows that the PVC is bound. No later
+        // event then wakes that pod, which by default waits for five minutes.
+        "--pod-max-in-unschedulable-pods-duration=10s");
   }
 }
