@@ -38,6 +38,7 @@ public final class FakeInfoResponses {
     set("statistics/cluster_key", key);
     set("statistics/cluster_integrity", "true");
     set("statistics/cluster_is_member", "true");
+    set("statistics/cluster_generation", "7");
     set("statistics/heartbeat_connections", String.valueOf(size - 1));
     set("statistics/cluster_duplicate_nodes", "null");
     set("statistics/cluster_clock_skew_outliers", "null");

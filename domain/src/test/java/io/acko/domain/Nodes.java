@@ -45,7 +45,7 @@ public final class Nodes {
         "cluster_size=%d;cluster_key=%s;cluster_integrity=true;cluster_is_member=true;"
                 .formatted(size, key)
             + "cluster_duplicate_nodes=null;cluster_clock_skew_outliers=null;cluster_clock_skew_ms=3;uptime=60;"
-            + "heartbeat_connections=%d;".formatted(size - 1)
+            + "cluster_generation=7;heartbeat_connections=%d;".formatted(size - 1)
             + "system_free_mem_kbytes=89000000;system_free_mem_pct=89;migrate_allowed=true;migrate_partitions_remaining="
             + migrations);
     return answers;

@@ -547,6 +547,19 @@ public enum PersistedKey {
       Writer.OPERATOR,
       "The Aerospike namespaces in which a pod starts empty, if the running servers prove that "
           + "they hold every replica without it."),
+  COMMIT_ALL_NAMESPACES(
+      Kind.CONFIG_MAP_KEY,
+      "commit-all-namespaces",
+      "a rack's ConfigMap",
+      Writer.OPERATOR,
+      "The Aerospike namespaces in which a starting server gets write-commit-level-override all."),
+  RESTART_WITNESS(
+      Kind.CONFIG_MAP_KEY,
+      "restart-witness",
+      "a rack's ConfigMap",
+      Writer.OPERATOR,
+      "Present while the operator restarts a pod. It lists the other servers of the stable "
+          + "cluster, for a pod that has not recorded them itself."),
   MIGRATION_HOLD_ENTRY(
       Kind.CONFIG_MAP_KEY,
       "migration-hold",
@@ -627,10 +640,10 @@ public enum PersistedKey {
   WITNESS(
       Kind.POD_FILE,
       ".acko-witness",
-      "the directory of a data file",
+      "the directory of a data file, or the directory smd for a raw device",
       Writer.SERVER_CONTAINER,
-      "The suffix of a file that lists the other servers of the last stable cluster. Without it, "
-          + "the pod keeps its records at its next start."),
+      "The suffix of a file that lists the other servers of the last stable cluster. The pod "
+          + "needs it to start empty. If the file is empty, the pod keeps its records."),
   EMPTIED_DATA_FILE(
       Kind.POD_FILE,
       ".acko-emptied",

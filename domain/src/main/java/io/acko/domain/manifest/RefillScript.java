@@ -24,6 +24,7 @@ final class RefillScript {
               Map.of(
                   "INFO_FUNCTION", ShellScript.INFO_FUNCTION.stripTrailing(),
                   "LOCK_FUNCTION", ShellScript.LOCK_FUNCTION,
+                  "ERASE_FUNCTIONS", ShellScript.ERASE_FUNCTIONS,
                   "DUE_KEY", StartupFiles.REFILL_DUE,
                   "TIMEOUT_SECONDS", StartupFiles.REFILL_TIMEOUT.toSeconds(),
                   "EMPTIED", ObservedRefill.EMPTIED,

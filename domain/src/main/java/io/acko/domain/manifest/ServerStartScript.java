@@ -1,5 +1,6 @@
 package io.acko.domain.manifest;
 
+import io.acko.domain.aerospike.info.CommitLevel;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.ObservedRefill;
@@ -11,11 +12,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The command of the server container. It raises the limit of open files, runs the {@link
- * SurplusScript}, waits for the members if the pod lacks current records, and updates the
- * configuration file. It then locks the data files, runs the server and the {@link MigrationAgent},
- * and writes the cause of a server failure to the termination message. {@link PodProblem} parses
- * that message.
+ * The command of the server container. It raises the limit of open files, waits for the members if
+ * the pod lacks current records, runs the {@link SurplusScript}, and updates the configuration
+ * file. It then locks the data files, runs the server and the {@link MigrationAgent}, and writes
+ * the cause of a server failure to the termination message. {@link PodProblem} parses that message.
  */
 final class ServerStartScript {
   /**
@@ -38,6 +38,9 @@ final class ServerStartScript {
                   Map.entry("EMPTIED_FILE", SurplusScript.EMPTIED_FILE),
                   Map.entry("EMPTIED_SUFFIX", PersistedKey.EMPTIED_DATA_FILE.key()),
                   Map.entry("EMPTIED_SETTING", SurplusRecords.MARKER),
+                  Map.entry("COMMIT_ALL_KEY", StartupFiles.COMMIT_ALL_NAMESPACES),
+                  Map.entry("COMMIT_LEVEL", CommitLevel.SETTING),
+                  Map.entry("COMMIT_ALL", CommitLevel.ALL),
                   Map.entry("JOINED_FILE", ServerProbes.JOINED_FILE),
                   Map.entry("MINIMUM_KEY", StartupFiles.MIN_CLUSTER_SIZE),
                   Map.entry("MEMBERS_KEY", StartupFiles.MEMBERS),

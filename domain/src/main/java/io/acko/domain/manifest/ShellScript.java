@@ -33,6 +33,10 @@ public final class ShellScript {
    */
   static final String LOCK_FUNCTION = load(ShellScript.class, "lock.sh").render().stripTrailing();
 
+  /** Defines the bash functions that erase a raw device. They need a function {@code say}. */
+  static final String ERASE_FUNCTIONS =
+      load(ShellScript.class, "erase.sh").render().stripTrailing();
+
   private final String name;
   private final String text;
 

@@ -35,7 +35,10 @@ public final class SurplusScript {
    * How far the clock of the pod's new machine may be behind. The script recognizes a server
    * process by its start time, and a slow clock could hide a restart.
    */
-  private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(10);
+  public static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(10);
+
+  /** How much later than in the witness a process may seem to have started. Uptimes are rounded. */
+  public static final Duration LATER_START = Duration.ofSeconds(3);
 
   // The kubelet rewrites "$$" and "$(NAME)" in a variable, so the script must contain neither.
   static final String TEXT =
@@ -44,6 +47,8 @@ public final class SurplusScript {
               Map.ofEntries(
                   Map.entry("INFO_FUNCTION", ShellScript.INFO_FUNCTION.stripTrailing()),
                   Map.entry("LOCK_FUNCTION", ShellScript.LOCK_FUNCTION),
+                  Map.entry("ERASE_FUNCTIONS", ShellScript.ERASE_FUNCTIONS),
+                  Map.entry("RESTART_WITNESS_KEY", StartupFiles.RESTART_WITNESS),
                   Map.entry("SCRIPT_VARIABLE", VARIABLE),
                   Map.entry("SERVICE_PORT_VARIABLE", MigrationAgent.PORT_VARIABLE),
                   Map.entry("ADMIN_PORT_VARIABLE", AdminPort.VARIABLE),
@@ -55,6 +60,7 @@ public final class SurplusScript {
                   Map.entry("MISSED_WRITES_FILE", PersistedKey.MISSED_WRITES.key()),
                   Map.entry("MARGIN_PERCENT", MARGIN_PERCENT),
                   Map.entry("QUERY_SECONDS", QUERY_TIMEOUT.toSeconds()),
+                  Map.entry("LATER_SECONDS", LATER_START.toSeconds()),
                   Map.entry("CLOCK_SECONDS", CLOCK_TOLERANCE.toSeconds()),
                   Map.entry("STALL_SECONDS", STALL_TIMEOUT.toSeconds())));
 

@@ -118,6 +118,7 @@ public record NodeInfoQuery(int size) {
     return new ObservedMembership(
         statistics.number("cluster_size"),
         statistics.hex("cluster_key"),
+        statistics.number("cluster_generation"),
         statistics.bool("cluster_integrity"),
         statistics.bool("cluster_is_member"),
         statistics.ids("cluster_duplicate_nodes"),

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * @param size {@code cluster_size}; the old value while a new cluster forms, 0 without a cluster
  * @param key {@code cluster_key}; equal on all members, new after each change, {@code 0} without a
  *     cluster
+ * @param generation {@code cluster_generation}: how many clusters this process has been a member of
  * @param integrity false while members are known to be missing
  * @param member false for a node without a cluster
  * @param duplicateIds {@code cluster_duplicate_nodes}: the IDs that several nodes use. A node with
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 public record ObservedMembership(
     Reading<Integer> size,
     Reading<String> key,
+    Reading<Integer> generation,
     Reading<Boolean> integrity,
     Reading<Boolean> member,
     Reading<String> duplicateIds,

@@ -84,6 +84,12 @@ public final class StartupFiles {
    */
   public static final String SURPLUS_NAMESPACES = PersistedKey.SURPLUS_NAMESPACES.key();
 
+  /** One line per Aerospike namespace that gets {@code write-commit-level-override all}. */
+  public static final String COMMIT_ALL_NAMESPACES = PersistedKey.COMMIT_ALL_NAMESPACES.key();
+
+  /** The {@link RestartWitness} of the pod that the operator is restarting. */
+  public static final String RESTART_WITNESS = PersistedKey.RESTART_WITNESS.key();
+
   /**
    * The value of the annotation {@code acko.io/migration-hold}, for a pod that does not have the
    * annotation yet. It sets how long migrations are held (paused) when a pod leaves.

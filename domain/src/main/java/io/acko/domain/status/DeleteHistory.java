@@ -32,7 +32,8 @@ public record DeleteHistory(SortedMap<String, KnownDeletes> namespaces, Optional
   /**
    * Says that deleted records may have returned.
    *
-   * @param pods the pods whose servers have started from files with deleted records
+   * @param pods the pods whose servers have started from files with deleted records, or have
+   *     rejoined after a network partition
    * @param id the value that acknowledges the report. Each further start changes it
    */
   public record Report(List<String> namespaces, List<String> pods, String id) {

@@ -2,6 +2,7 @@ package io.acko.domain.status;
 
 import io.acko.domain.json.ImmutableSortedMap;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 
 /**
@@ -12,17 +13,26 @@ import java.util.SortedMap;
  * @param counts what each server had counted when a pod started empty, by pod name. A different
  *     count shows a further delete. It is empty while every pod is in {@code stores}, so that
  *     deletes cause no status writes
+ * @param apart the pods whose servers were seen outside a cluster that served. They have missed its
+ *     deletes
  */
 public record KnownDeletes(
-    SortedMap<String, Store> stores, SortedMap<String, Long> counts, TruncationReplay replay) {
+    SortedMap<String, Store> stores,
+    SortedMap<String, Long> counts,
+    List<String> apart,
+    TruncationReplay replay) {
   /** No delete is known. */
   public static final KnownDeletes NONE =
       new KnownDeletes(
-          Collections.emptySortedMap(), Collections.emptySortedMap(), TruncationReplay.NONE);
+          Collections.emptySortedMap(),
+          Collections.emptySortedMap(),
+          List.of(),
+          TruncationReplay.NONE);
 
   public KnownDeletes {
     stores = ImmutableSortedMap.copyOf(stores);
     counts = ImmutableSortedMap.copyOf(counts);
+    apart = List.copyOf(apart);
   }
 
   /** Returns whether there is nothing to remember. */

@@ -474,7 +474,7 @@ public enum Reason implements ApiEnum {
       "MemberSplit",
       Category.MEMBER,
       "an Aerospike node responds, but is not in one cluster with the majority of the nodes",
-      "check the network between the pods and that each pod gets enough CPU; do not delete the pod"),
+      "check the network between the pods and that each pod gets enough CPU. Do not delete the pod: the operator does so if that is safe"),
 
   ROLLBACK_FAILED(
       "RollbackFailed",

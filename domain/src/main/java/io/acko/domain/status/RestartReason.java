@@ -4,7 +4,7 @@ import io.acko.domain.json.ApiEnum;
 import io.acko.domain.spec.OperationKind;
 import java.util.Optional;
 
-/** Why the operator restarts a pod. All names but the last three come from the Go operator. */
+/** Why the operator restarts a pod. All names but the last four come from the Go operator. */
 public enum RestartReason implements ApiEnum {
   IMAGE_CHANGED,
   CONFIG_CHANGED,
@@ -16,7 +16,9 @@ public enum RestartReason implements ApiEnum {
   /** The pod cannot be scheduled, because no Kubernetes node can access its local volume. */
   NODE_GONE,
   /** The pod is replaced because its Kubernetes node is down. */
-  NODE_LOST;
+  NODE_LOST,
+  /** The cluster has recovered without the pod's server, which still runs with its old records. */
+  SERVER_OUTDATED;
 
   public static Optional<RestartReason> of(String text) {
     return ApiEnum.parse(values(), text);

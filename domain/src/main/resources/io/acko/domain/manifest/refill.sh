@@ -23,6 +23,7 @@ finish() {
 }
 __INFO_FUNCTION__
 __LOCK_FUNCTION__
+__ERASE_FUNCTIONS__
 # ask PORT HOST QUERY: prints the node's cluster size and key, and its response to QUERY.
 ask() {
   read_timeout=4
@@ -40,21 +41,12 @@ select_paths() {
     if [[ ,$1, == *",${place%%=*},"* && -e ${place#*=} ]]; then paths+=("${place#*=}"); fi
   done
 }
-is_device() { [ -b "$1" ]; }
-# A server ignores the blocks behind an empty header, but only until its next cold start.
 erase() {
-  for path in "${paths[@]}"; do
-    is_device "$path" || continue
-    say "zeroing $path"
-    blkdiscard --zeroout "$path" ||
-      dd if=/dev/zero of="$path" bs=1M count="$(blockdev --getsize64 "$path")" \
-        iflag=count_bytes,fullblock conv=notrunc,fsync status=none
-    sync "$path"
-  done
+  for path in "${paths[@]}"; do finish_erasure "$path"; done
   finish __EMPTIED__
 }
 empty() {
-  # A device that is zeroed in part can bring deleted records back.
+  # A namespace that is emptied in part can bring deleted records back.
   trap '' TERM
   select_paths "$1"
   for path in "${paths[@]}"; do
@@ -63,7 +55,7 @@ empty() {
   done
   for path in "${paths[@]}"; do
     if is_device "$path"; then
-      dd if=/dev/zero of="$path" bs=1M count=8 conv=notrunc status=none
+      is_being_erased "$path" || begin_erasure "$path"
     else
       : > "$path"
     fi

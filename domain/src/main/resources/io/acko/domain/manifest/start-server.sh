@@ -49,12 +49,7 @@ if [ -n "$unfilled_path" ]; then
   echo "$unfilled_path$unfilled_suffix" > "$unfilled"
   [ -b "$unfilled_path" ] || true > "$unfilled_path$unfilled_suffix"
 fi 2>/dev/null
-# Surplus records must not be loaded, because the deleted ones among them would return.
 trap 'exit 143' TERM INT
-rm -f __EMPTIED_FILE__ __WAITING_FILE__
-bash -c 'eval "$__SURPLUS_VARIABLE__"' decide &
-wait $!
-rm -f __WAITING_FILE__
 # The cluster may have recovered without this pod since its init container ran. Its records are then
 # outdated, so it waits for the members like a pod without records.
 if [ -n "$missing" ] || { [ -e /configmap/__MEMBERS_KEY__ ] && ! is_member; }; then
@@ -63,6 +58,12 @@ if [ -n "$missing" ] || { [ -e /configmap/__MEMBERS_KEY__ ] && ! is_member; }; t
   bash /configmap/aerospike-init.sh "$reason" &
   wait $! || exit
 fi
+# Surplus records must not be loaded, because the deleted ones among them would return. The proof
+# needs the other servers, so it comes after the wait for them.
+rm -f __EMPTIED_FILE__ __WAITING_FILE__
+bash -c 'eval "$__SURPLUS_VARIABLE__"' decide &
+wait $!
+rm -f __WAITING_FILE__
 
 # The init container has written the file once, and some settings have changed since then.
 # Both arrays describe the changes. A section is a path, such as namespace/test/storage-engine.
@@ -124,6 +125,12 @@ take_cluster_settings() {
 }
 raised=
 take_cluster_settings 2>/dev/null < /configmap/aerospike.conf
+
+# A pod may only discard its records if each write that it has acknowledged has reached the others.
+while read -r name; do
+  set_before=${replaced["namespace/$name __COMMIT_LEVEL__"]:-}
+  [ -n "$set_before" ] || replace "namespace/$name" __COMMIT_LEVEL__ __COMMIT_ALL__
+done 2>/dev/null < /configmap/__COMMIT_ALL_KEY__
 
 # print_lines SECTION INDENTATION
 print_lines() {

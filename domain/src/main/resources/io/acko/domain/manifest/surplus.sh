@@ -1,9 +1,10 @@
-# Empties the data files of a namespace before the server starts, if their records are surplus: the
+# Empties the storage of a namespace before the server starts, if its records are surplus: the
 # running servers hold every replica of every record without this pod. Doubt means keep.
 #
 # The proof has two parts:
-#   1. A witness beside the first data file. It says that the cluster was stable with this pod, and
-#      lists the process and the cluster_generation of each other member.
+#   1. A witness. It says that the cluster was stable with this pod, and lists the process and the
+#      cluster_generation of each other member. The pod keeps it on a volume. For a planned
+#      restart, the operator provides one too.
 #   2. Now, each of those processes still runs and has seen exactly one change, the departure of
 #      this pod. Their migrations have ended, and the replication factor is in effect without it.
 #
@@ -14,6 +15,7 @@
 #   describe HOST   Prints the state of one server.
 __INFO_FUNCTION__
 __LOCK_FUNCTION__
+__ERASE_FUNCTIONS__
 # Without a leading zero, which would make it octal.
 number='(0|[1-9][0-9]{0,14})' formed='^[1-9A-F][0-9A-F]*$'
 read_timeout=4
@@ -24,6 +26,7 @@ say() { echo "aerospike-surplus: $*"; }
 connect() { exec 3<>"/dev/tcp/$1/$2"; } 2>/dev/null
 # get VARIABLE NAME [PATTERN]: takes a field of the last response.
 get() { [[ ";$value;" =~ \;$2=${3:-$number}\; ]] && printf -v "$1" %s "${BASH_REMATCH[1]}"; }
+commits() { [[ ";$value;" == *";write-commit-level-override=$1;"* ]]; }
 read_key() { info "cluster-stable:ignore-migrations=$1" && [[ $value =~ $formed ]]; }
 
 # Sets $state if the namespace lacks room or still migrates, and adds it to $replicated if every
@@ -45,14 +48,15 @@ describe_namespace() {
   fi
   [[ ";$value;" == *';stop_writes=false;'* && ";$value;" == *';hwm_breached=false;'* ]] || full=1
   # With that setting, a write is acknowledged before it has a second copy.
-  if ((nodes == size && factor == configured && factor >= 2)) &&
-    [[ ";$value;" != *';write-commit-level-override=master;'* ]]; then
+  if ((nodes == size && factor == configured && factor >= 2)) && ! commits master; then
     replicated+=" $1=$factor"
   fi
+  if commits all; then replicated=" $1=committed$replicated"; fi
   if ((fresh > 0)); then replicated=" $1=fresh$replicated"; fi
 }
 # Prints "ID SIZE KEY GENERATION UPTIME MINIMUM PROGRESS STATE NAMESPACE=FACTOR...".
-# It adds "NAMESPACE=fresh" if the last rebalance found no copy of some partition.
+# It adds "NAMESPACE=fresh" if the last rebalance found no copy of some partition, and
+# "NAMESPACE=committed" if no client can get an acknowledgement before a write has all replicas.
 describe() {
   local IFS=$' \t\n;' id size key generation uptime free threads minimum names name
   local progress=0 migrates='' crowded='' full='' replicated='' state=stable
@@ -79,42 +83,45 @@ ask() {
     < <(timeout __QUERY_SECONDS__ bash -c "$__SCRIPT_VARIABLE__" describe "$1" 2>/dev/null)
 }
 
-# The data files by namespace, with their shadows. A raw device has no place for a witness.
+# The data files or raw devices by namespace, with their shadows.
 declare -A files=()
+work_directory=/opt/aerospike
 read_files() {
   local name first second namespace=
-  local -A with_device=()
   while read -r name first second _; do
     case $name in
+      work-directory) work_directory=$first ;;
       namespace) namespace=$first ;;
       # A log file has the same key, but opens a block.
-      file) [[ ! $namespace || $second == '{' ]] || files[$namespace]+="$first $second " ;;
-      device) with_device[${namespace:-.}]=1 ;;
+      file | device) [[ ! $namespace || $second == '{' ]] || files[$namespace]+="$first $second " ;;
     esac
   done < /etc/aerospike/aerospike.conf
-  for namespace in "${!with_device[@]}"; do files[$namespace]=; done
 }
 # each_namespace COMMAND: runs it with $namespace, $paths and $witness.
 each_namespace() {
   local namespace paths witness
   for namespace in "${!files[@]}"; do
-    paths=${files[$namespace]}
-    witness=${paths%% *}__WITNESS_SUFFIX__
-    if [[ $paths ]]; then "$@"; fi
+    paths=${files[$namespace]} witness=${files[$namespace]%% *}
+    # A raw device has no directory, but the system metadata is on a volume too.
+    if is_device "$witness"; then witness=$work_directory/smd/$namespace; fi
+    witness+=__WITNESS_SUFFIX__
+    "$@"
   done
 }
 
-# A witness has the line "POD KEY SIZE FACTOR", and "HOST GENERATION UPTIME TIME" for each member.
+# A witness has the line "POD KEY SIZE NAMESPACE=FACTOR...", and "HOST GENERATION UPTIME TIME" for
+# each other member. An empty one makes the pod keep its records, even in a planned restart.
 write_witness() {
   local member factor=${own##* "$namespace"=}
   factor=${factor%% *}
-  for member in "$own" "${factors[@]}"; do
+  [[ $own == *" $namespace=committed "* && $factor == [2-8] ]] && ((own_size > factor)) || return 0
+  for member in "${factors[@]}"; do
     [[ $member == *" $namespace=$factor "* ]] || return 0
   done
-  ((own_size > factor)) || return 0
-  printf '%s\n' "$POD_NAME $own_key $own_size $factor" "${members[@]}" > "$witness.$0" &&
+  printf '%s\n' "$POD_NAME $own_key $own_size $namespace=$factor" "${members[@]}" > "$witness.$0" &&
     sync "$witness.$0" && mv "$witness.$0" "$witness"
 }
+revoke_witness() { true > "$witness" && sync "$witness"; } 2>/dev/null
 # Fails if another attempt may succeed. With a minimum of 1, this server could later serve alone,
 # and the others would not know that it has writes which they lack.
 record() {
@@ -132,11 +139,12 @@ record() {
     factors+=(" $replicated ")
   done < /configmap/aerospike.conf
   ((${#members[@]} == own_size - 1)) && each_namespace write_witness || return
-  if [[ -e __MISSED_WRITES_FILE__ ]]; then each_namespace forget_unless none; fi
+  if [[ -e __MISSED_WRITES_FILE__ ]]; then each_namespace revoke_witness; fi
 }
 # forget_unless KEY
 forget_unless() {
   local recorded=
+  [[ -s $witness ]] || return 0
   read -r _ recorded _ < "$witness"
   [[ $recorded == "$1" ]] || rm -f -- "$witness"
 } 2>/dev/null
@@ -152,7 +160,7 @@ check_replica() {
   done
   ((available <= 1 || queued >= 128)) || return 0
   true > __MISSED_WRITES_FILE__
-  each_namespace forget_unless none
+  each_namespace revoke_witness
 }
 # guard HOST
 guard() {
@@ -176,6 +184,7 @@ guard_seeds() {
     guard "$host" 3>&- &
   done < /configmap/aerospike.conf
 }
+check_commit_level() { ! info "namespace/$namespace" || commits all || forget_unless none; }
 unmark() { for path in $paths; do rm -f -- "$path"__EMPTIED_SUFFIX__; done; }
 watch() {
   local minimum seen='' now attempts=0
@@ -189,6 +198,7 @@ watch() {
       each_namespace forget_unless "$now"
       seen=$now attempts=1
     fi
+    each_namespace check_commit_level
     if ((attempts > 0)); then guard_seeds; fi
     if ((attempts > 0 && minimum >= 2)) && read_key false &&
       ((attempts++ < 10 || attempts % 30 == 0)) && (record); then
@@ -216,7 +226,7 @@ examine() {
       continue
     fi
     why="$host has restarted, or the clocks differ"
-    ((uptime >= up && (asked - uptime) - (time - up) <= 3)) &&
+    ((uptime >= up && (asked - uptime) - (time - up) <= __LATER_SECONDS__)) &&
       (((time - up) - (EPOCHSECONDS - uptime) <= __CLOCK_SECONDS__)) || return 2
     ((total += progress))
     why="$host is $state"
@@ -238,11 +248,12 @@ examine() {
 is_allowed() { grep -qsxF -- "$namespace" /configmap/__ALLOWED_KEY__; }
 # The servers also look stable for some milliseconds after a change, so the proof must repeat.
 await_proof() {
-  local pod old_size factor members=() proofs=0 earlier='' since=$SECONDS was_silent='' total agreed
+  local pod old_size factors factor members=() proofs=0 earlier='' since=$SECONDS was_silent='' total agreed
   why="the witness is damaged"
-  { read -r pod _ old_size factor && mapfile -t members; } 2>/dev/null < "$witness" &&
-    [[ $pod == "$POD_NAME" && "$old_size $factor" =~ ^[3-9]\ [2-8]$ ]] &&
-    ((${#members[@]} == old_size - 1)) || return
+  { read -r pod _ old_size factors && mapfile -t members; } 2>/dev/null < "$evidence" &&
+    [[ $pod == "$POD_NAME" && $old_size == [3-9] ]] && ((${#members[@]} == old_size - 1)) || return
+  why="the witness does not list this namespace"
+  [[ " $factors " =~ " $namespace="([2-8])" " ]] && factor=${BASH_REMATCH[1]} || return
   while true; do
     why="the operator does not allow it for this namespace"
     is_allowed || return
@@ -262,28 +273,66 @@ await_proof() {
     if ((proofs > 0)); then sleep 0.2; else sleep 1; fi
   done
 }
-lock_files() {
-  for path in $paths; do
-    why="cannot lock or write $path"
-    # The function prints a message if it continues without the lock.
-    [[ -f $path && -w $path ]] && lock_data_file "$path" > __WAITING_FILE__.lock &&
-      [[ ! -s __WAITING_FILE__.lock ]] || return
-  done
+# A file that an edit has just added does not exist yet.
+has_data() {
+  local text
+  if is_device "$1"; then read_device "$1" 0 && [[ $text ]]; else [[ -s $1 ]]; fi
 }
-is_emptied() {
-  for path in $paths; do [[ -e ${path}__EMPTIED_SUFFIX__ && ! -s $path ]] || return; done
+lock_files() {
+  local text
+  for path in "${used[@]}"; do
+    why="cannot lock or write $path"
+    [[ -w $path ]] || return
+    if is_device "$path"; then
+      # The names of devices can change in a reboot. The header has the name of the namespace.
+      why="$path belongs to another namespace"
+      read_device "$path" 12 && [[ $text == "$namespace" ]] || return
+    else
+      # The function prints a message if it continues without the lock.
+      [[ -f $path ]] && lock_data_file "$path" > __WAITING_FILE__.lock &&
+        [[ ! -s __WAITING_FILE__.lock ]] || return
+    fi
+  done
 }
 # The marker tells a later start that a file without a header is no loss.
 empty_files() {
-  why="cannot empty the files"
-  for path in $paths; do true > "$path"__EMPTIED_SUFFIX__ || return; done
+  why="cannot empty the storage"
+  for path in "${used[@]}"; do is_device "$path" || true > "$path"__EMPTIED_SUFFIX__ || return; done
   trap '' TERM
-  for path in $paths; do true > "$path" && sync "$path" || return; done
+  for path in "${used[@]}"; do
+    if is_device "$path"; then begin_erasure "$path"; else true > "$path" && sync "$path"; fi || return
+  done
+  for path in "${used[@]}"; do finish_erasure "$path" || return; done
+}
+# Sets $used to the paths that have data, and $emptied if an earlier start has emptied one.
+inspect_files() {
+  local end
+  for path in $paths; do
+    if is_being_erased "$path"; then
+      true > __WAITING_FILE__
+      finish_erasure "$path" && emptied=1
+    fi
+    if has_data "$path"; then used+=("$path"); elif [[ -e ${path}__EMPTIED_SUFFIX__ ]]; then emptied=1; fi
+  done
+}
+# Sets $evidence to the witness that counts. The operator's is not for a second server of the pod.
+select_witness() {
+  local pod=
+  evidence=$witness why="another server may have missed writes"
+  if [[ -e $witness ]]; then [[ -s $witness ]]; return; fi
+  evidence=/configmap/__RESTART_WITNESS_KEY__
+  why="no witness shows that the cluster was stable with this pod"
+  read -r pod _ 2>/dev/null < "$evidence"
+  [[ $pod == "$POD_NAME" && ! -e /etc/aerospike/aerospike.conf.used ]]
 }
 decide() {
-  local why=
-  if [[ -s ${paths%% *} ]]; then why="no witness shows that the cluster was stable with this pod"; fi
-  if is_emptied || { [[ -e $witness ]] && lock_files && await_proof && empty_files; }; then
+  local why='' used=() emptied='' evidence
+  inspect_files
+  if ((${#used[@]} > 0)); then
+    emptied=
+    select_witness && lock_files && await_proof && empty_files && emptied=1
+  fi
+  if [[ $emptied ]]; then
     echo "$namespace" >> __EMPTIED_FILE__
     say "namespace $namespace starts empty, because the other servers hold every replica"
   elif [[ $why ]]; then
@@ -300,7 +349,7 @@ case $0 in
   watch) while sleep 1; do watch; done ;;
   record) record ;;
   decide)
-    if [[ -e __MISSED_WRITES_FILE__ ]]; then each_namespace forget_unless none; fi
+    if [[ -e __MISSED_WRITES_FILE__ ]]; then each_namespace revoke_witness; fi
     each_namespace decide
     rm -f __MISSED_WRITES_FILE__ ;;
 esac

@@ -5,6 +5,7 @@ import static io.acko.domain.disruption.PersistentClusters.replaceWithEmptyPod;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.TestCluster;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.status.DeleteHistory;
 import io.acko.domain.status.KnownDeletes;
 import io.acko.domain.status.Reason;
@@ -113,6 +114,45 @@ class DeleteTrackerTest {
     delete("demo-0-0", 2);
     assertThat(marked()).isEqualTo(pods("0 1 2"));
     assertThat(report()).isEmpty();
+  }
+
+  @Test
+  void eachRejoinOfARunningServerIsReported() {
+    delete("demo-0-0", 1);
+    cutOff();
+    assertThat(report()).isEmpty();
+
+    heal();
+    assertThat(report().orElseThrow().pods()).containsExactly(POD);
+
+    acknowledge(report().orElseThrow().id());
+    assertThat(report()).isEmpty();
+    cutOff();
+    heal();
+    assertThat(report()).isPresent();
+  }
+
+  @Test
+  void serverThatReplacesACutOffOneOnNewStorageIsNotReported() {
+    delete("demo-0-0", 1);
+    cutOff();
+
+    replaceWithEmptyPod(cluster, POD);
+    cluster.joined("B1").reporting(FILE, "f");
+    delete(POD, 1);
+
+    assertThat(report()).isEmpty();
+  }
+
+  private void cutOff() {
+    cluster.pod(POD).server(ServerContainerState.RUNNING);
+    cluster.joined("C" + clusters++).reporting(FILE, "f").pod(POD).unreachable();
+    cluster.reconcile();
+  }
+
+  private void heal() {
+    cluster.pod(POD).server(ServerContainerState.READY);
+    join();
   }
 
   @Test

@@ -138,7 +138,7 @@ class RefillScriptTest {
 
   @Test
   void rerunCompletesAnInterruptedZeroingWithoutTheOtherNodes() throws Exception {
-    edit = script -> script.replace("say \"zeroing $path\"", "exit " + WAITS);
+    edit = script -> script.replace("say \"zeroing $end bytes of $1\"", "exit " + WAITS);
     assertThat(run()).isEqualTo("waits");
     assertThat(isDeviceZeroed()).isFalse();
     edit = UnaryOperator.identity();
@@ -164,7 +164,7 @@ class RefillScriptTest {
 
   @Test
   void podThatIsDeletedDuringTheWipeCompletesIt() throws Exception {
-    edit = script -> script.replace("say \"zeroing $path\"", "kill $BASHPID");
+    edit = script -> script.replace("say \"zeroing $end bytes of $1\"", "kill $BASHPID");
 
     assertThat(run()).isEqualTo("emptied");
     assertThat(isDeviceZeroed()).isTrue();

@@ -3,18 +3,25 @@ package io.acko.domain.manifest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.observation.RestartWitness;
+import io.acko.domain.observation.StartupFiles;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -42,11 +49,20 @@ class SurplusScriptTest {
           + "replication-factor=2;migrate_fresh_partitions=0;migrate_tx_partitions_remaining=0;"
           + "migrate_rx_partitions_remaining=0;migrate_records_transmitted=5;data_used_pct=10;"
           + "storage-engine.stop-writes-used-pct=70;storage-engine.evict-used-pct=0;"
-          + "stop-writes-sys-memory-pct=90;stop_writes=false;hwm_breached=false;namespaces=test";
+          + "stop-writes-sys-memory-pct=90;stop_writes=false;hwm_breached=false;namespaces=test;"
+          + "write-commit-level-override=all";
   private static final String WITHOUT_POD =
       "cluster_size=2;ns_cluster_size=2;cluster_key=B0;cluster_generation=8;migrate_fresh_partitions=0";
 
+  private static final long BLOCK_SIZE = 8 << 20;
+
+  /** Ten unused blocks precede this one. */
+  private static final int UNREAD_BLOCK = 22;
+
+  private static final List<Integer> USED_BLOCKS = List.of(0, 1, 11, UNREAD_BLOCK);
+
   @TempDir Path directory;
+  private UnaryOperator<String> edit = UnaryOperator.identity();
   private final List<Node> nodes = new ArrayList<>();
 
   /** Gives all its values in response to each command that has fields. */
@@ -189,6 +205,8 @@ class SurplusScriptTest {
           2 | migrate_rx_partitions_remaining=1
           2 | stop_writes=true
           0 | write-commit-level-override=master
+          0 | write-commit-level-override=off
+          2 | write-commit-level-override=master
           2 | cluster_key=C0
           2 | node=A2
           2 | silent=true
@@ -235,15 +253,22 @@ class SurplusScriptTest {
 
     nodes.getLast().set("data_avail_pct=80");
     run("record");
+    Files.delete(directory.resolve("etc/missed-writes"));
+    writeRestartWitness("demo-0-1");
     nodes.forEach(node -> node.set(WITHOUT_POD));
 
     assertThat(decide()).isEqualTo("keeps");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"min-cluster-size=1", "cluster_key=C0;cluster_size=1"})
+  @ValueSource(
+      strings = {
+        "min-cluster-size=1",
+        "cluster_key=C0;cluster_size=1",
+        "write-commit-level-override=off"
+      })
   @Tag("full")
-  void watchRemovesTheWitnessOfAServerThatCanServeWithoutTheOthers(String state) throws Exception {
+  void watchRemovesTheWitnessOfAServerThatCanAcknowledgeWritesAlone(String state) throws Exception {
     Process watch = start("watch");
     try {
       awaitWitness(true);
@@ -258,7 +283,7 @@ class SurplusScriptTest {
   }
 
   private void awaitWitness(boolean exists) throws InterruptedException {
-    while (Files.exists(directory.resolve(WITNESS)) != exists) {
+    while ((directory.resolve(WITNESS).toFile().length() > 0) != exists) {
       Thread.sleep(POLL_INTERVAL);
     }
   }
@@ -289,11 +314,105 @@ class SurplusScriptTest {
   }
 
   @Test
-  void keepsANamespaceThatAlsoHasARawDevice() throws Exception {
+  void emptiesTheOldFileWhenAnEditAddsAnother() throws Exception {
     leave();
-    write("etc/aerospike.conf", conf("file %1$s/test.dat\ndevice /dev/raw"));
+    write("etc/aerospike.conf", conf("file %1$s/test.dat\nfile %1$s/added.dat"));
 
-    assertThat(decide()).isEqualTo("keeps");
+    assertThat(decide()).isEqualTo("empty");
+    assertThat(directory.resolve("added.dat")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "demo-0-1, other, cluster_generation=8, empty",
+    "demo-0-1, other, cluster_generation=9, keeps",
+    "demo-0-2, other, cluster_generation=8, keeps",
+    "demo-0-1, aerospike.conf.used, cluster_generation=8, keeps"
+  })
+  void witnessOfTheOperatorServesTheFirstServerOfItsPod(
+      String pod, String file, String state, String outcome) throws Exception {
+    writeRestartWitness(pod);
+    write("etc/" + file, "");
+    nodes.forEach(node -> node.set(WITHOUT_POD + ";min-cluster-size=1;" + state));
+
+    assertThat(decide()).isEqualTo(outcome);
+  }
+
+  @Test
+  void erasesOnlyTheBlocksOfARawDeviceThatAServerReads() throws Exception {
+    leaveWithDevice("test");
+
+    assertThat(run("decide")).isZero();
+
+    assertThat(usedBlocks()).containsExactly(UNREAD_BLOCK);
+    assertThat(directory.resolve("etc/emptied-namespaces")).hasContent("test");
+  }
+
+  @Test
+  void keepsTheRawDeviceOfAnotherNamespace() throws Exception {
+    leaveWithDevice("tests");
+
+    assertThat(run("decide")).isZero();
+
+    assertThat(usedBlocks()).isEqualTo(USED_BLOCKS);
+  }
+
+  @Test
+  void nextPodResumesAnInterruptedErasureWithoutAProof() throws Exception {
+    leaveWithDevice("test");
+    edit = script -> script.replace("zero \"$1\" 4096", "exit " + WAITS + "; zero \"$1\" 4096");
+    assertThat(run("decide")).isEqualTo(WAITS);
+    assertThat(usedBlocks()).isEqualTo(USED_BLOCKS);
+
+    edit = UnaryOperator.identity();
+    write("surplus-namespaces", "");
+    nodes.forEach(node -> node.set("silent=true"));
+    assertThat(run("decide")).isZero();
+
+    assertThat(usedBlocks()).containsExactly(UNREAD_BLOCK);
+    assertThat(directory.resolve("etc/emptied-namespaces")).hasContent("test");
+  }
+
+  /** Uses a sparse file as the device. Its header names the given namespace. */
+  private void leaveWithDevice(String namespace) throws Exception {
+    try (RandomAccessFile device = new RandomAccessFile(directory + "/test.raw", "rw")) {
+      device.setLength((UNREAD_BLOCK + 1) * BLOCK_SIZE);
+      for (int block : USED_BLOCKS) {
+        device.seek(block * BLOCK_SIZE);
+        device.writeBytes(block == 0 ? "magic-versio" + namespace : "record");
+      }
+    }
+    Files.createDirectory(directory.resolve("smd"));
+    write(
+        "etc/aerospike.conf", "work-directory " + directory + "\n" + conf("device %1$s/test.raw"));
+    run("record");
+    assertThat(directory.resolve("smd/test.acko-witness")).exists();
+    nodes.forEach(node -> node.set(WITHOUT_POD));
+  }
+
+  private List<Integer> usedBlocks() throws IOException {
+    List<Integer> used = new ArrayList<>();
+    try (RandomAccessFile device = new RandomAccessFile(directory + "/test.raw", "r")) {
+      for (int block = 0; block <= UNREAD_BLOCK; block++) {
+        device.seek(block * BLOCK_SIZE);
+        if (device.readLong() != 0) {
+          used.add(block);
+        }
+      }
+    }
+    return used;
+  }
+
+  private void writeRestartWitness(String pod) throws IOException {
+    List<RestartWitness.Member> others =
+        Stream.of("127.0.0.2", "127.0.0.3")
+            .map(
+                host ->
+                    new RestartWitness.Member(
+                        host, 7, Duration.ofSeconds(100), Instant.ofEpochSecond(1000)))
+            .toList();
+    SortedMap<String, Integer> factors = new TreeMap<>(Map.of("other", 3, "test", 2));
+    write(StartupFiles.RESTART_WITNESS, new RestartWitness(pod, "A0", factors, others).text());
   }
 
   @ParameterizedTest
@@ -347,7 +466,9 @@ class SurplusScriptTest {
   /** The script ends with {@link #WAITS} where it would wait for the other servers. */
   private Process start(String task) throws IOException {
     String script =
-        SurplusScript.TEXT
+        edit.apply(SurplusScript.TEXT)
+            .replace("[ -b \"$1\" ]", "[[ $1 == *.raw ]]")
+            .replace("blockdev --getsize64", "stat -c %s")
             .replace("/etc/aerospike", directory + "/etc")
             .replace("/configmap/", directory + "/")
             .replace("$EPOCHSECONDS", "1000")

@@ -71,6 +71,7 @@ class NodeInfoQueryTest {
     "statistics, cluster_integrity, membership.integrity",
     "statistics, cluster_is_member, membership.member",
     "statistics, cluster_duplicate_nodes, membership.duplicateIds",
+    "statistics, cluster_generation, membership.generation",
     "statistics, heartbeat_connections, membership.connections",
     "statistics, migrate_allowed, migrations.allowed",
     "statistics, migrate_partitions_remaining, migrations.partitionsRemaining",

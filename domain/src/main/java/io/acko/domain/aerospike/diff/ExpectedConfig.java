@@ -1,6 +1,7 @@
 package io.acko.domain.aerospike.diff;
 
 import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.info.CommitLevel;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.aerospike.parameter.ConfigParameter;
@@ -92,7 +93,8 @@ public final class ExpectedConfig {
         String actual = running.text(section, expected.key()).orElse(expected.text());
         if (expected.isCompared()
             && !signed(actual).equalsIgnoreCase(signed(expected.text()))
-            && !temporary.contains(expected.key())) {
+            && !temporary.contains(expected.key())
+            && !isFromStartScript(expected, actual)) {
           differences.add(
               "%s %s in %s, but the spec has %s%s"
                   .formatted(
@@ -116,6 +118,13 @@ public final class ExpectedConfig {
         .filter(value -> value.key().equals(key))
         .map(Value::text)
         .findFirst();
+  }
+
+  /** A pod that may start empty overrides the commit level, unless the file sets it. */
+  private static boolean isFromStartScript(Value expected, String actual) {
+    return expected.isDefault()
+        && expected.key().equals(CommitLevel.SETTING)
+        && actual.equals(CommitLevel.ALL);
   }
 
   private static String signed(String value) {

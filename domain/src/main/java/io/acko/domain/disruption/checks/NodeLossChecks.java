@@ -4,6 +4,7 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.DepartingPods;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
+import io.acko.domain.disruption.facts.OutdatedServers;
 import io.acko.domain.disruption.facts.PodFacts;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.facts.SuccessorStorage;
@@ -103,6 +104,12 @@ public final class NodeLossChecks {
   static List<String> checkTargetUnhealthy(SafetyContext context) {
     return context.targets().stream()
         .filter(name -> isHealthyMember(context, name))
+        .filter(
+            name ->
+                context
+                    .pod(name)
+                    .filter(pod -> OutdatedServers.needsRestart(context, pod))
+                    .isEmpty())
         .map(name -> name + " is ready and is not known to have left the cluster")
         .toList();
   }

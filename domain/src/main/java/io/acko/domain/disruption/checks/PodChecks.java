@@ -2,6 +2,7 @@ package io.acko.domain.disruption.checks;
 
 import io.acko.domain.disruption.facts.OrderedPodCreation;
 import io.acko.domain.disruption.facts.OrphanNodes;
+import io.acko.domain.disruption.facts.OutdatedServers;
 import io.acko.domain.disruption.facts.ReplacementLoss;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.LastResort;
@@ -57,6 +58,7 @@ final class PodChecks {
   /** Returns whether the pod must be replaced for a reason other than its revision. */
   static boolean needsRestartAnyway(SafetyContext context, ObservedPod pod) {
     return OrphanNodes.isOrphan(context.observed(), pod.name())
+        || OutdatedServers.needsRestart(context, pod)
         || context.isRestartRequested(pod)
         || context.hasLostVolume(pod.name())
         || pod.isOnAnyNodeOf(context.spec().blockedNodes());

@@ -44,8 +44,9 @@ public enum SafetyCheck {
   TARGET_READY(Reason.TARGET_POD_NOT_READY, PodChecks::checkTargetReady),
   /**
    * An up-to-date pod is not replaced just because it is unready, since its replacement would be
-   * identical. Exceptions are orphans (Aerospike nodes that could not join the cluster), restarts
-   * that the user requests, and pods that must move to a different Kubernetes node.
+   * identical. Exceptions are orphans (Aerospike nodes that could not join the cluster), servers
+   * without which the cluster has recovered, restarts that the user requests, and pods that must
+   * move to a different Kubernetes node.
    */
   TARGET_OUTDATED(Reason.POD_UP_TO_DATE, PodChecks::checkTargetOutdated),
   /**

@@ -1,7 +1,9 @@
 package io.acko.domain.disruption.tracking;
 
 import io.acko.domain.api.PersistedKey;
+import io.acko.domain.disruption.facts.OrphanNodes;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.records.FormedCluster;
 import io.acko.domain.disruption.records.NamespaceRecords;
 import io.acko.domain.disruption.records.StoreInspection;
 import io.acko.domain.json.JsonDigest;
@@ -29,7 +31,8 @@ import java.util.stream.Stream;
 
 /**
  * Remembers which pods may have deleted records in their files, and reports each start of a server
- * from such files.
+ * from such files. It also reports a server that rejoins after a network partition, because that
+ * server has missed the deletes of the others.
  *
  * <p>Only the master of a record counts its delete, but every pod may have an old copy. One counted
  * delete or truncation therefore marks all pods, and each stays marked until it has started empty.
@@ -49,6 +52,9 @@ final class DeleteTracker {
 
   /** The pods that this observation first shows to have started from a marked store. */
   private final List<String> started = new ArrayList<>();
+
+  /** The pods whose running servers this observation first shows in the cluster again. */
+  private final List<String> rejoined = new ArrayList<>();
 
   private DeleteTracker(SafetyContext facts, NamespaceRecords records, KnownDeletes before) {
     this.facts = facts;
@@ -115,7 +121,40 @@ final class DeleteTracker {
       counts.clear();
     }
     return new KnownDeletes(
-        stores, counts, TruncationTracker.track(before.replay(), records.reports(), started));
+        stores,
+        counts,
+        followPartitions(),
+        TruncationTracker.track(before.replay(), records.reports(), started));
+  }
+
+  /** Returns the pods that are apart, and notes those that have rejoined. */
+  private List<String> followPartitions() {
+    List<FormedCluster> clusters = FormedCluster.allOf(facts.observed());
+    List<String> apart = new ArrayList<>();
+    stores.forEach(
+        (pod, store) -> {
+          boolean wasApart =
+              before.apart().contains(pod)
+                  && !hasNewServer(pod, before.stores().getOrDefault(pod, store));
+          if (wasApart && clusters.size() == 1 && clusters.getFirst().pods().contains(pod)) {
+            rejoined.add(pod);
+          } else if (wasApart || (isOutside(pod, clusters) && hasServed(pod, store))) {
+            apart.add(pod);
+          }
+        });
+    return apart;
+  }
+
+  /** While a cluster changes, some nodes report the old one. It then is not fully observed. */
+  private static boolean isOutside(String pod, List<FormedCluster> clusters) {
+    return clusters.stream().anyMatch(one -> !one.pods().contains(pod))
+        && clusters.stream().allMatch(FormedCluster::isFullyObserved);
+  }
+
+  /** Returns whether the server still runs, and is not merely waiting for its first cluster. */
+  private boolean hasServed(String pod, Store store) {
+    return !inspect(pod, store).fate().hasStopped()
+        && !facts.node(pod).map(OrphanNodes::hasNeverJoined).is(true);
   }
 
   /** Returns the counts above 0. A server that does not respond keeps its last count. */
@@ -266,12 +305,15 @@ final class DeleteTracker {
 
   private Optional<Report> report() {
     String identity =
-        started.stream()
-            .map(pod -> Objects.requireNonNull(stores.get(pod)).server())
-            .map(server -> server.pod().text() + " " + server.container().orElse(""))
+        Stream.concat(
+                started.stream()
+                    .map(pod -> Objects.requireNonNull(stores.get(pod)).server())
+                    .map(server -> server.pod().text() + " " + server.container().orElse("")),
+                rejoined.stream().flatMap(pod -> facts.observed().clusterKey(pod).known().stream()))
             .collect(Collectors.joining("\n"));
-    return started.isEmpty()
+    List<String> pods = Stream.concat(started.stream(), rejoined.stream()).toList();
+    return pods.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Report(List.of(records.name()), started, JsonDigest.of(identity)));
+        : Optional.of(new Report(List.of(records.name()), pods, JsonDigest.of(identity)));
   }
 }

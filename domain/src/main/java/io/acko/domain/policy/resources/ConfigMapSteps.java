@@ -50,7 +50,7 @@ final class ConfigMapSteps {
         PlannedRefills.isDue(context.observed(), context.operatorState())
             ? JsonObject.of(StartupFiles.REFILL_DUE, "true")
             : JsonObject.EMPTY;
-    JsonObject surplus = SurplusFile.of(context);
+    SurplusFiles surplus = new SurplusFiles(context.safety());
     MembershipFiles membership = new MembershipFiles(context);
     Duration deadline = MigrationHold.desired(context.safety());
     JsonObject hold =
@@ -81,7 +81,7 @@ final class ConfigMapSteps {
                   .overlaidBy(copied.map(ConfigMapSteps::emptiedEntries).orElse(JsonObject.EMPTY))
                   .overlaidBy(new EarlierConfigurationFiles(context, rack).desired().data())
                   .overlaidBy(refillDue)
-                  .overlaidBy(surplus)
+                  .overlaidBy(surplus.of(rack.id()))
                   .overlaidBy(membership.of(rack.id()))
                   .overlaidBy(hold));
       steps.addAll(context.apply(context.cache().get(configMap)));
@@ -97,12 +97,11 @@ final class ConfigMapSteps {
    */
   private static JsonObject emptiedEntries(CopiedRack rack) {
     return JsonObject.ofTexts(
-        Stream.concat(
-                MembershipFiles.KEYS.stream(),
-                Stream.of(
-                    StartupFiles.REFILL_DUE,
-                    StartupFiles.SURPLUS_NAMESPACES,
-                    StartupFiles.MIGRATION_HOLD))
+        Stream.of(
+                MembershipFiles.KEYS,
+                SurplusFiles.KEYS,
+                List.of(StartupFiles.REFILL_DUE, StartupFiles.MIGRATION_HOLD))
+            .flatMap(List::stream)
             .filter(key -> rack.observed().configMapEntry(rack.id(), key).isPresent())
             .collect(Collectors.toMap(key -> key, _ -> "")));
   }

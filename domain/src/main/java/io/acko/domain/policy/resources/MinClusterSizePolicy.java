@@ -11,6 +11,7 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.state.topology.SurplusRecords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,10 @@ public final class MinClusterSizePolicy {
    * the same entries.
    */
   public static PolicyResult configMaps(ReconcileContext context) {
-    if (context.specUnverified() || !context.names().defaults().protectsStoredRecords()) {
+    boolean hasEntries =
+        context.names().defaults().protectsStoredRecords()
+            || !SurplusRecords.allowed(context.observed()).isEmpty();
+    if (context.specUnverified() || !hasEntries) {
       return new PolicyResult.InSync();
     }
     MembershipFiles files = new MembershipFiles(context);
@@ -90,7 +94,10 @@ public final class MinClusterSizePolicy {
     EarlierConfigurationFiles earlier =
         new EarlierConfigurationFiles(context, context.resource().rack(rack));
     data = data.overlaidBy(earlier.withoutCancelledRestarts().data());
-    data = data.without(StartupFiles.SURPLUS_NAMESPACES).overlaidBy(SurplusFile.of(context));
+    for (String key : SurplusFiles.KEYS) {
+      data = data.without(key);
+    }
+    data = data.overlaidBy(new SurplusFiles(context.safety()).of(rack));
     return data.equals(configMap.body().map("data"))
         ? Optional.empty()
         : Optional.of(context.replaceData(configMap, rack, data));

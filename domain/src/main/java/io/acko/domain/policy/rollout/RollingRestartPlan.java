@@ -2,10 +2,13 @@ package io.acko.domain.policy.rollout;
 
 import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.PlannedRefills;
+import io.acko.domain.disruption.checks.SafetyResult;
 import io.acko.domain.disruption.facts.CapacityFacts;
+import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.NamespacePresence;
 import io.acko.domain.disruption.facts.NodeFailureTolerance;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
+import io.acko.domain.disruption.facts.OutdatedServers;
 import io.acko.domain.disruption.facts.PodFacts;
 import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.ReplacementLoss;
@@ -60,7 +63,8 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
         ObservedPod pod = found.get();
         boolean needsRestart =
             (!safety.revisions().isCurrent(name) && !dynamic.contains(name))
-                || (!pod.ready() && otherReason(observed, safety.operatorState(), pod).isPresent());
+                || (!pod.ready() && otherReason(observed, safety.operatorState(), pod).isPresent())
+                || isOutdated(safety, pod);
         if (!needsRestart) {
           continue;
         }
@@ -90,6 +94,18 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
         && DisruptionGuard.stableKey(safety).isPresent();
   }
 
+  /**
+   * Returns whether the pod must restart because the cluster has recovered without its server. The
+   * user has not asked for this restart, and the server may still rejoin. The restart is therefore
+   * due only while it is safe, so that the status never asks for consent to it.
+   */
+  private static boolean isOutdated(SafetyContext safety, ObservedPod pod) {
+    return OutdatedServers.needsRestart(safety, pod)
+        && DisruptionGuard.check(
+                safety, DisruptionRequest.repair(pod.name(), RestartReason.SERVER_OUTDATED))
+            instanceof SafetyResult.Safe;
+  }
+
   /** Returns why a pod needs a restart regardless of its revision, if it does. */
   private static Optional<RestartReason> otherReason(
       ObservedCluster observed, PersistedOperatorState state, ObservedPod pod) {
@@ -113,7 +129,7 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
    *   <li>a pod whose server is down. A pod that must keep its last copies comes after the other
    *       such pods, because it may be waiting for their return;
    *   <li>a pod whose server does not serve;
-   *   <li>a pod that has formed a separate cluster;
+   *   <li>a pod that has formed a separate cluster, or without which the cluster has recovered;
    *   <li>a pod whose local volume is lost;
    *   <li>a pod that keeps a new cluster from creating its other pods;
    *   <li>a broken pod that the user wants to restart with empty storage. It comes last, because it
@@ -126,7 +142,7 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
                 pod.server().isKnownToBeDown() && ReplacementLoss.of(safety, pod.name()).isEmpty())
         .or(() -> first(pod -> pod.server().isKnownToBeDown()))
         .or(() -> first(pod -> !pod.server().isServing()))
-        .or(() -> first(this::isIsolated))
+        .or(() -> first(pod -> isIsolated(pod) || isOutdated(safety, pod)))
         .or(() -> LostLocalPvcs.firstBlockedPod(observed))
         .or(
             () ->
@@ -263,7 +279,8 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
     if (LostLocalPvcs.block(observed, pod)) {
       return RestartReason.NODE_GONE;
     }
-    return otherReason(observed, safety.operatorState(), pod).orElse(RestartReason.NODE_GONE);
+    return otherReason(observed, safety.operatorState(), pod)
+        .orElse(isOutdated(safety, pod) ? RestartReason.SERVER_OUTDATED : RestartReason.NODE_GONE);
   }
 
   /**

@@ -18,7 +18,8 @@ import java.util.Optional;
  * one pod is restarted, and the rest follow in batches. Each batch waits until the previous one has
  * rejoined and migrations have finished, so a bad change affects only the first pod. An up-to-date
  * pod is not replaced for being unready, unless its local volume is lost, {@code spec.operations}
- * requests its restart, or its Kubernetes node is blocked.
+ * requests its restart, its Kubernetes node is blocked, or the cluster has recovered without its
+ * running server.
  */
 @Provisional(only = {"new", "evaluate"})
 public final class RollingRestartPolicy implements ReconcilePolicy {

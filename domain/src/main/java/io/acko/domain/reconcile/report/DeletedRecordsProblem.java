@@ -30,7 +30,7 @@ final class DeletedRecordsProblem {
     return new Problem(
         reason,
         namespaces,
-        "Deleted records of namespace %s may have returned: %s started from storage that may still have them"
+        "Deleted records of namespace %s may have returned: %s started or rejoined with storage that may still have them"
             .formatted(namespaces, String.join(", ", report.pods())),
         Advice.of(reason.advice().action(), command));
   }

@@ -174,6 +174,7 @@ final class RestartHistory {
       case MANUAL_RESTART, WARM_RESTART -> operation(before.operatorState()).orElse(reason.text());
       case NODE_BLOCKED -> "k8sNodeBlockList";
       case NODE_LOST -> "replaceLostPodsAfter: its Kubernetes node was lost";
+      case SERVER_OUTDATED -> "the cluster had recovered without its server";
       case NODE_GONE -> "its local volume was lost with its Kubernetes node";
     };
   }

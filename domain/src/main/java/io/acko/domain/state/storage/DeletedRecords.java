@@ -7,7 +7,6 @@ import io.acko.domain.spec.OnDemandOperation;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.topology.SurplusRecords;
 import io.acko.domain.status.OperationState;
-import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -103,10 +102,8 @@ public final class DeletedRecords {
             .toList();
   }
 
-  /** A pod of an older operator version has recorded nothing with which to prove a surplus. */
   private static boolean startsEmpty(ObservedCluster observed, String namespace) {
     return SurplusRecords.allowed(observed).contains(namespace)
-        && !observed.spec().lifecycle().keepsOnRestart()
-        && observed.status().problem(Reason.OPERATOR_UPGRADED).isEmpty();
+        && !observed.spec().lifecycle().keepsOnRestart();
   }
 }

@@ -276,6 +276,14 @@ class ServiceProblemsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"all, false", "off, false", "master, true"})
+  void commitLevelOfTheStartScriptIsNoDrift(String level, boolean isDrift) {
+    report("config/test/write-commit-level-override=" + level);
+
+    assertThat(!alarms().isEmpty()).isEqualTo(isDrift);
+  }
+
+  @ParameterizedTest
   @CsvSource({"0, 0", "0, 1", "163, 3", "161, 8", "173, 0", "173, 8"})
   void temporaryMigrationSettingsAreNoDriftAndHideNone(int request, int threads) {
     report(

@@ -235,6 +235,7 @@ final class RandomStatusGenerator {
         new KnownDeletes(
             new TreeMap<>(Map.of(text(), store())),
             new TreeMap<>(Map.of(text(), random.nextLong(1_000_000_000_000L))),
+            List.of(text()),
             new TruncationReplay(
                 maybe(() -> random.nextLong(1_000_000_000_000L)),
                 List.of(text()),

@@ -30,6 +30,7 @@ import io.acko.domain.manifest.SurplusScript;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.PodProblem;
+import io.acko.domain.observation.RestartWitness;
 import io.acko.domain.observation.StartFailures;
 import io.acko.domain.observation.StartupFiles;
 import java.time.Duration;
@@ -89,6 +90,9 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   /** The decision about surplus records in the present run of a start script, by pod UID. */
   private final TreeMap<String, SurplusGate.Decision> decisions = new TreeMap<>();
+
+  /** The UIDs of the pods whose start script has reached the server at least once. */
+  private final Set<String> decided = new TreeSet<>();
 
   private final List<AgentPod> agentPods = new ArrayList<>();
   private final InProcessAerospikeNodes nodes = new InProcessAerospikeNodes(this::reach);
@@ -394,17 +398,18 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         isMember(pod, configMap)
             ? configMap.has(StartupFiles.REQUIRED_MEMBERS) && lacksData
             : hasStartScript(pod);
-    boolean hasDecided = hasDecidedAboutSurplus(pod, configMap);
-    if (hasDecided && (!waits || reachesMembers(pod, configMap))) {
+    boolean hasWaited = decisions.containsKey(uid) || !waits || reachesMembers(pod, configMap);
+    if (hasWaited && hasDecidedAboutSurplus(pod, configMap)) {
       waiting.remove(uid);
       decisions.remove(uid);
+      decided.add(uid);
       start(pod);
       return;
     }
     String run = pod.pod().address();
     waiting.put(uid, run);
     engine.after(
-        hasDecided ? MEMBER_POLL_INTERVAL : SURPLUS_POLL_INTERVAL,
+        hasWaited ? SURPLUS_POLL_INTERVAL : MEMBER_POLL_INTERVAL,
         () ->
             store
                 .get(pod.key())
@@ -420,9 +425,15 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     mesh.advance(now());
     String uid = pod.uid().text();
     if (!decisions.containsKey(uid)) {
+      Optional<RestartWitness> witness =
+          configMap
+              .text(StartupFiles.RESTART_WITNESS)
+              .flatMap(RestartWitness::parse)
+              .filter(one -> one.pod().equals(pod.key().name()) && !decided.contains(uid));
       parseConf(pod)
           .accepted()
-          .ifPresent(conf -> decisions.put(uid, surplus.decide(conf, spec.mounts(), spec.port())));
+          .map(conf -> surplus.decide(conf, spec.mounts(), spec.port(), witness))
+          .ifPresent(decision -> decisions.put(uid, decision));
     }
     SurplusGate.Decision decision = decisions.get(uid);
     List<String> allowed =

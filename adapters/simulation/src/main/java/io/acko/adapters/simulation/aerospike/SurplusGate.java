@@ -10,8 +10,10 @@ import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
+import io.acko.domain.aerospike.info.CommitLevel;
 import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.manifest.SurplusScript;
+import io.acko.domain.observation.RestartWitness;
 import io.acko.domain.state.topology.SurplusRecords;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +44,7 @@ final class SurplusGate implements MeshListener {
   private final List<Server> withOnlyCopies = new ArrayList<>();
 
   /** The witness of each namespace, by the {@link #id} of its first file. */
-  private final Map<String, Witness> witnesses = new TreeMap<>();
+  private final Map<String, WitnessFile> witnesses = new TreeMap<>();
 
   /** The emptied files that no server has opened since, by {@link #id}. */
   private final Set<String> emptied = new TreeSet<>();
@@ -54,7 +56,10 @@ final class SurplusGate implements MeshListener {
     }
   }
 
-  private record Witness(Member own, List<Member> others, long factor) {}
+  private record Witness(List<Member> others, long factor) {}
+
+  /** What a server has written to its volume. Without a witness, it forbids the operator's too. */
+  private record WitnessFile(Member own, Optional<Witness> witness) {}
 
   private enum Proof {
     GIVEN,
@@ -104,7 +109,7 @@ final class SurplusGate implements MeshListener {
   }
 
   @Override
-  public void isolated(Server server) {
+  public void beforeCutOff(Server server) {
     update(server);
   }
 
@@ -120,9 +125,19 @@ final class SurplusGate implements MeshListener {
     for (ConfBlock namespace : withFiles(server.startParameters().conf())) {
       String file = id(server.startParameters().mounts(), paths(namespace).getFirst());
       long factor = server.setting(namespace.name(), "replication-factor");
-      Witness earlier = witnesses.get(file);
-      boolean mayRecord = server.minClusterSize() >= 2 && !withOnlyCopies.contains(server);
-      if (!mayRecord || (earlier != null && !earlier.own().equals(Member.of(server)))) {
+      if (withOnlyCopies.contains(server)) {
+        witnesses.put(file, new WitnessFile(Member.of(server), Optional.empty()));
+        continue;
+      }
+      WitnessFile earlier = witnesses.get(file);
+      boolean mayRecord =
+          server.minClusterSize() >= 2 && hasCommitLevel(server, namespace.name(), CommitLevel.ALL);
+      // A server without a cluster accepts no writes, so its witness stays true.
+      boolean hasOtherCluster =
+          earlier != null
+              && server.clusterView().isMember()
+              && !earlier.own().equals(Member.of(server));
+      if (!mayRecord || hasOtherCluster) {
         witnesses.remove(file);
       }
       if (mayRecord
@@ -134,7 +149,8 @@ final class SurplusGate implements MeshListener {
                           && holdsReplicas(one, members.size(), namespace.name(), factor))) {
         List<Member> others =
             members.stream().filter(one -> !one.equals(server)).map(Member::of).toList();
-        witnesses.put(file, new Witness(Member.of(server), others, factor));
+        witnesses.put(
+            file, new WitnessFile(Member.of(server), Optional.of(new Witness(others, factor))));
       }
     }
   }
@@ -144,33 +160,54 @@ final class SurplusGate implements MeshListener {
         && server.isStableMemberOf(size)
         && report(server, namespace, "effective_replication_factor") == factor
         && server.setting(namespace, "replication-factor") == factor
-        && !commitsOnMaster(server, namespace)
+        && !hasCommitLevel(server, namespace, CommitLevel.MASTER)
         && report(server, namespace, "ns_cluster_size") == size;
   }
 
-  private static boolean commitsOnMaster(Server server, String namespace) {
+  private static boolean hasCommitLevel(Server server, String namespace, String level) {
     return server
         .settings()
         .namespace(namespace)
-        .flatMap(all -> all.get("write-commit-level-override"))
-        .equals(Optional.of("master"));
+        .flatMap(all -> all.get(CommitLevel.SETTING))
+        .equals(Optional.of(level));
   }
 
   /** Starts one run of the task {@code decide}. */
-  Decision decide(ServerConf conf, VolumeMounts mounts, int port) {
-    return new Decision(conf, mounts, port);
+  Decision decide(
+      ServerConf conf, VolumeMounts mounts, int port, Optional<RestartWitness> ofOperator) {
+    return new Decision(conf, mounts, port, ofOperator);
+  }
+
+  /** Returns the operator's witness for a namespace, if all its members are still running. */
+  private Optional<Witness> resolve(RestartWitness witness, String namespace) {
+    List<Member> others = witness.others().stream().flatMap(this::resolve).toList();
+    return Optional.ofNullable(witness.factors().get(namespace))
+        .filter(_ -> others.size() == witness.others().size())
+        .map(factor -> new Witness(others, factor));
+  }
+
+  private Stream<Member> resolve(RestartWitness.Member member) {
+    long start = member.time().minus(member.uptime()).toEpochMilli();
+    return mesh.running().stream()
+        .filter(server -> server.startParameters().names().contains(member.host()))
+        .filter(server -> server.started() - start <= SurplusScript.LATER_START.toMillis())
+        .filter(server -> start - server.started() <= SurplusScript.CLOCK_TOLERANCE.toMillis())
+        .map(server -> new Member(server, member.generation()));
   }
 
   /** The decision of one start, about one namespace after the other. */
   final class Decision {
     private final VolumeMounts mounts;
     private final int port;
+    private final Optional<RestartWitness> ofOperator;
     private final List<ConfBlock> undecided;
     private boolean wasProven;
     private boolean wasSilent;
     private long progressAt;
 
-    private Decision(ServerConf conf, VolumeMounts mounts, int port) {
+    private Decision(
+        ServerConf conf, VolumeMounts mounts, int port, Optional<RestartWitness> ofOperator) {
+      this.ofOperator = ofOperator;
       this.port = port;
       this.progressAt = mesh.time().now();
       this.mounts = mounts;
@@ -186,12 +223,20 @@ final class SurplusGate implements MeshListener {
     boolean poll(List<String> allowed, Predicate<String> isLocked) {
       while (!undecided.isEmpty()) {
         ConfBlock namespace = undecided.getFirst();
-        List<String> paths = paths(namespace);
-        Witness witness = witnesses.get(id(mounts, paths.getFirst()));
+        String file = id(mounts, paths(namespace).getFirst());
+        List<String> paths =
+            paths(namespace).stream()
+                .filter(path -> mesh.hasHeader(mounts.volume(path), path))
+                .toList();
+        Witness witness =
+            Optional.ofNullable(witnesses.get(file))
+                .map(WitnessFile::witness)
+                .orElseGet(() -> ofOperator.flatMap(one -> resolve(one, namespace.name())))
+                .orElse(null);
         boolean isPossible =
             witness != null
                 && allowed.contains(namespace.name())
-                && paths.stream().allMatch(path -> mesh.hasHeader(mounts.volume(path), path))
+                && !paths.isEmpty()
                 && witness.others().stream()
                     .allMatch(member -> member.server().startParameters().port() == port)
                 && paths.stream().noneMatch(isLocked);
@@ -203,7 +248,7 @@ final class SurplusGate implements MeshListener {
         } else if (witness != null && keepsWaiting(proof, witness)) {
           return false;
         }
-        witnesses.remove(id(mounts, paths.getFirst()));
+        witnesses.remove(file);
         undecided.removeFirst();
         wasProven = false;
         wasSilent = false;
@@ -287,14 +332,15 @@ final class SurplusGate implements MeshListener {
     return InfoFields.read(response, ';').flatMap(all -> all.count(statistic)).known().orElse(-1L);
   }
 
-  /** Leaves out the namespaces in memory or on raw devices. */
+  /** Leaves out the namespaces that are only in memory. */
   private static List<ConfBlock> withFiles(ServerConf conf) {
     return conf.namespaces().stream().filter(namespace -> !paths(namespace).isEmpty()).toList();
   }
 
-  /** Returns the files that a cold start reads. */
+  /** Returns the files or devices that a cold start reads. */
   private static List<String> paths(ConfBlock namespace) {
-    return namespace.block("storage-engine").values("file").stream()
+    return Stream.of("file", "device")
+        .flatMap(key -> namespace.block("storage-engine").values(key).stream())
         .map(value -> value.substring(value.lastIndexOf(' ') + 1))
         .toList();
   }

@@ -114,6 +114,7 @@ final class SafetyBugs {
         new ObservedMembership(
             new Reading.Known<>(size),
             new Reading.Known<>(key),
+            node.membership().generation(),
             new Reading.Known<>(true),
             new Reading.Known<>(true),
             new Reading.Known<>(ObservedMembership.NO_DUPLICATES),

@@ -18,6 +18,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A pod starts empty exactly if the running servers hold every replica without it. */
 @SimulationTest
@@ -61,6 +62,42 @@ class SurplusScenarioTest {
     assertThat(cluster.deletes()).isEqualTo(new Deletes(DELETED, 0));
     assertThat(cluster.status().problems()).noneMatch(Problem::needsPerson);
     assertThat(cluster.events()).noneMatch(event -> event.reason().startsWith("DeletedRecords"));
+  }
+
+  @Test
+  void plannedRestartEmptiesPodsThatCouldServeAlone() {
+    start(_ -> {});
+    cluster.patch("spec: {aerospikeConfig: {service: {min-cluster-size: 1}}}");
+    settle();
+    erasures = 0;
+
+    Stop.UPGRADE.hit(cluster);
+    settle();
+
+    assertThat(erasures).isEqualTo(3);
+    assertThat(cluster.deletes()).isEqualTo(new Deletes(DELETED, 0));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void serverThatWasCutOffDuringTheDeletesIsRestartedOrReported(boolean hasOperator) {
+    start(_ -> {});
+    cluster.writeRecords(DELETED).isolatePod(POD, Duration.ofMinutes(20));
+    cluster.advance(Duration.ofSeconds(10));
+    if (!hasOperator) {
+      cluster.stopOperator();
+    }
+
+    cluster.deleteRecords(DELETED).advance(Duration.ofMinutes(21));
+    if (!hasOperator) {
+      cluster.startOperator();
+    }
+    settle();
+
+    assertThat(erasures).isEqualTo(hasOperator ? 1 : 0);
+    assertThat(cluster.deletes().returned() > 0).isEqualTo(!hasOperator);
+    assertThat(cluster.status().problem(Reason.DELETED_RECORDS_MAY_HAVE_RETURNED).isPresent())
+        .isEqualTo(!hasOperator);
   }
 
   @Test

@@ -184,7 +184,9 @@ public final class SchemaEnums {
     @JsonProperty("NodeGone")
     NODE_GONE,
     @JsonProperty("NodeLost")
-    NODE_LOST
+    NODE_LOST,
+    @JsonProperty("ServerOutdated")
+    SERVER_OUTDATED
   }
 
   public enum DisruptionStage {

@@ -27,6 +27,8 @@ record DeleteHistoryStatus(
       @JsonPropertyDescription(
               "What each server had counted when a pod started empty, by pod name.")
           Map<String, Long> counts,
+      @JsonPropertyDescription("Pods whose running servers are outside the cluster that serves.")
+          List<String> apartPods,
       @JsonPropertyDescription(
               "Time of the oldest truncation that was seen in effect, in milliseconds since 2010.")
           Optional<Long> oldestTruncation,
@@ -41,6 +43,7 @@ record DeleteHistoryStatus(
       return new KnownDeletesStatus(
           mapValues(deletes.stores(), StoreStatus::of),
           deletes.counts(),
+          deletes.apart(),
           replay.oldest(),
           replay.pods(),
           replay.pending().stream().map(TruncationStatus::of).toList());
@@ -50,6 +53,7 @@ record DeleteHistoryStatus(
       return new KnownDeletes(
           mapValues(stores, StoreStatus::toDomain),
           new TreeMap<>(counts),
+          apartPods,
           new TruncationReplay(
               oldestTruncation,
               startedPods,

@@ -24,6 +24,13 @@ final class ConfEdits {
     edits.add(new Edit(section, name, values));
   }
 
+  /** Sets a setting, unless it has been replaced already. */
+  void setIfUnchanged(String section, String name, String value) {
+    if (in(section).noneMatch(edit -> edit.name().equals(name))) {
+      replace(section, name, List.of(value));
+    }
+  }
+
   private Stream<Edit> in(String section) {
     return edits.stream().filter(edit -> edit.section().equals(section));
   }

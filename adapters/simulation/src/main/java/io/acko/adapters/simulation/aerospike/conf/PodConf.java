@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.aerospike.conf;
 
 import io.acko.domain.aerospike.config.AerospikeNodeId;
+import io.acko.domain.aerospike.info.CommitLevel;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.StartupFiles;
 import java.util.List;
@@ -38,7 +39,8 @@ public record PodConf(String pod, String address, String node, String advertised
 
   /**
    * Returns the file with the changes that the server's start script makes: the settings that the
-   * operator has applied to the pod, the replication factors and {@code min-cluster-size}.
+   * operator has applied to the pod, the replication factors, {@code min-cluster-size} and the
+   * commit level.
    *
    * @param hash the hash of the file, as the init container has noted it
    * @param configMap the data of the ConfigMap; empty for a pod that mounts none
@@ -54,6 +56,13 @@ public record PodConf(String pod, String address, String node, String advertised
     if (!configMap.isEmpty()) {
       addClusterSettings(edits, configMap, isUnfilled);
     }
+    configMap
+        .text(StartupFiles.COMMIT_ALL_NAMESPACES)
+        .orElse("")
+        .lines()
+        .forEach(
+            name ->
+                edits.setIfUnchanged("namespace/" + name, CommitLevel.SETTING, CommitLevel.ALL));
     return edits.applyTo(text);
   }
 

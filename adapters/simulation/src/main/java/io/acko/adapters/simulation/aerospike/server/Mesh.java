@@ -217,6 +217,7 @@ public final class Mesh {
     if (!server.isRunning() || server.isCutOff() || server.heartbeatGroup().isEmpty()) {
       return;
     }
+    notifyListeners(listener -> listener.beforeCutOff(server));
     server.cutOff(true);
     notifyListeners(listener -> listener.isolated(server));
     notifyListeners(listener -> listener.failed(server));

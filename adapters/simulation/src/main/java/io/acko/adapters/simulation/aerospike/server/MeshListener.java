@@ -11,6 +11,9 @@ public interface MeshListener {
   /** Called just before a server is killed, while it still has its unflushed writes. */
   default void beforeKill(Server server) {}
 
+  /** Called just before a server is cut off from its peers. */
+  default void beforeCutOff(Server server) {}
+
   /** Called when a server is killed or cut off from its peers. */
   default void failed(Server server) {}
 

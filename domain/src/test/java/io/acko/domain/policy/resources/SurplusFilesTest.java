@@ -6,12 +6,17 @@ import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.RestartWitness;
+import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.topology.SurplusRecords;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.Journal;
+import io.acko.domain.status.RestartReason;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tests in which Aerospike namespaces the operator lets a pod prove that its records are surplus.
  */
-class SurplusFileTest {
+class SurplusFilesTest {
   private static final String USED = "namespace/test/data_used_pct";
   private static final String MINIMUM = "service/min-cluster-size";
 
@@ -123,9 +128,89 @@ class SurplusFileTest {
     assertThat(allowed(stable(spec))).isEqualTo(isAllowed ? List.of("test") : List.of());
   }
 
+  @ParameterizedTest
+  @CsvSource({"'', true, true", "all, false, true", "off, false, false", "master, false, false"})
+  void serverCommitsAllReplicasUnlessTheSpecDecides(
+      String level, boolean isOverridden, boolean isAllowed) {
+    String edit =
+        """
+        {aerospikeConfig: {namespaces: [
+          {name: test, replication-factor: 2, %s storage-engine: {type: device, file: /opt/aerospike/data/test.dat, filesize: 2G}}]}}
+        """
+            .formatted(level.isEmpty() ? "" : "write-commit-level-override: " + level + ",");
+    TestCluster edited =
+        stable(ClusterSpec.read(cluster.spec().document().overlaidBy(Doc.of(edit))));
+
+    JsonObject entries = new SurplusFiles(edited.safety()).of(0);
+
+    assertThat(entries.has(StartupFiles.SURPLUS_NAMESPACES)).isEqualTo(isAllowed);
+    assertThat(entries.text(StartupFiles.COMMIT_ALL_NAMESPACES))
+        .isEqualTo(Optional.of("test\n").filter(_ -> isOverridden));
+  }
+
   @Test
-  void isNotAllowedWhileAServerCouldServeAlone() {
-    assertThat(allowed(cluster.reporting(MINIMUM, "1"))).isEmpty();
+  void keepLeavesTheCommitLevelToTheClients() {
+    String edit = "{lifecycle: {onPlannedRestart: Keep}}";
+    TestCluster keeping =
+        stable(ClusterSpec.read(cluster.spec().document().overlaidBy(Doc.of(edit))));
+
+    assertThat(new SurplusFiles(keeping.safety()).of(0)).isEqualTo(JsonObject.EMPTY);
+  }
+
+  @Test
+  void plannedRestartGetsAWitnessOfTheOtherServers() {
+    assertThat(witness()).isEmpty();
+
+    record(new DisruptionType.Restart(RestartReason.IMAGE_CHANGED), TestCluster.KEY);
+
+    RestartWitness witness = witness().orElseThrow();
+    assertThat(witness.text()).startsWith("demo-0-2 " + TestCluster.KEY + " 3 test=2\n");
+    assertThat(witness.others())
+        .extracting(one -> one.host().split("\\.", 2)[0])
+        .containsExactly("demo-0-0", "demo-0-1");
+    assertThat(witness.others()).allMatch(one -> one.generation() == 7);
+  }
+
+  @Test
+  void noWitnessForARepairOrAChangedCluster() {
+    record(new DisruptionType.Repair(RestartReason.IMAGE_CHANGED), TestCluster.KEY);
+    assertThat(witness()).isEmpty();
+
+    record(new DisruptionType.Restart(RestartReason.IMAGE_CHANGED), "B0B");
+    assertThat(witness()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "namespace/test/effective_replication_factor, 1",
+    "statistics/migrate_partitions_remaining, 1",
+    "statistics/cluster_generation, unknown"
+  })
+  void noWitnessInDoubt(String statistic, String value) {
+    assertThat(allowed(cluster)).isNotEmpty();
+    record(new DisruptionType.Restart(RestartReason.IMAGE_CHANGED), TestCluster.KEY);
+
+    cluster.pod("demo-0-0").responses().set(statistic, value);
+
+    assertThat(witness()).isEmpty();
+  }
+
+  private void record(DisruptionType type, String key) {
+    Disruption entry =
+        new Disruption(
+            type,
+            cluster.safety().uids(List.of("demo-0-2")),
+            /* wasReady= */ true,
+            key,
+            cluster.now());
+    cluster.operatorState(cluster.operatorState().withJournal(_ -> new Journal(List.of(entry))));
+  }
+
+  private Optional<RestartWitness> witness() {
+    return new SurplusFiles(cluster.safety())
+        .of(0)
+        .text(StartupFiles.RESTART_WITNESS)
+        .flatMap(RestartWitness::parse);
   }
 
   private static TestCluster stable(ClusterSpec spec) {
