@@ -9,7 +9,7 @@ read_device() {
 # A server uses the blocks in order, and stops reading after ten unused ones (drv_ssd.c).
 begin_erasure() {
   local text size offset end=$block_size
-  size=`blockdev --getsize64 "$1"` || return
+  size=$(blockdev --getsize64 "$1") || return
   for ((offset = end; offset < size && offset < end + 10 * block_size; offset += block_size)); do
     read_device "$1" "$offset"
     if [[ $text ]]; then end=$((offset + block_size)); fi
