@@ -137,7 +137,16 @@ public final class CapacityFacts {
             .problem(Reason.EVICTION_WOULD_LOSE_DATA)
             .filter(refusal -> !refusal.subjects().isEmpty())
             .isPresent();
-    ClusterCapacity judged = refused ? cluster.grownBy(HYSTERESIS) : cluster;
+    List<Assessment> measured = ofEviction(pods, cluster);
+    if (!refused) {
+      return measured;
+    }
+    // If the hysteresis decides nothing, the refusal keeps the figures with which it began.
+    List<Assessment> grown = ofEviction(pods, cluster.grownBy(HYSTERESIS));
+    return breachedLimits(grown).equals(breachedLimits(measured)) ? measured : grown;
+  }
+
+  private List<Assessment> ofEviction(List<String> pods, ClusterCapacity judged) {
     // The StatefulSets create an evicted pod from the last accepted spec.
     ClusterSpec accepted =
         context.observed().resource().isSpecAccepted()
@@ -156,6 +165,16 @@ public final class CapacityFacts {
     return List.of(
         judged.whileAway(pods),
         judged.starting(pods, node -> withIdOf(accepted, node.restarted(emptied))));
+  }
+
+  private static List<List<List<Object>>> breachedLimits(List<Assessment> forecasts) {
+    return forecasts.stream()
+        .map(
+            forecast ->
+                forecast.breaches().stream()
+                    .map(one -> List.<Object>of(one.namespace(), one.set(), one.limit()))
+                    .toList())
+        .toList();
   }
 
   /** Gives a starting node the ID that the spec assigns to its pod. */

@@ -14,6 +14,8 @@ import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -133,6 +135,26 @@ class RoomAdviceTest {
 
     assertThat(cluster.status().problem(Reason.EVICTION_WOULD_LOSE_DATA).orElseThrow().subject())
         .isEqualTo("test");
+  }
+
+  @Test
+  void refusalOfDrainsKeepsItsFiguresWhileTheUsageStays() {
+    start("");
+    cluster
+        .podNames()
+        .forEach(pod -> cluster.pod(pod).responses().set("namespace/test/data_used_pct", "60"));
+    Set<String> refusals = new TreeSet<>();
+
+    for (int i = 0; i < 4; i++) {
+      cluster.later(Duration.ofMinutes(20)).reconcile();
+      cluster
+          .status()
+          .problem(Reason.EVICTION_WOULD_LOSE_DATA)
+          .filter(refusal -> refusal.subject().equals("test"))
+          .ifPresent(refusal -> refusals.add(refusal.message()));
+    }
+
+    assertThat(refusals).hasSize(1);
   }
 
   private TestCluster start(String fields) {
