@@ -81,9 +81,14 @@ public enum Exemption {
    * A delete missed a copy on a node that was migrating or isolated. Community Edition keeps no
    * marker of a delete (tombstone), so that copy can bring the record back.
    */
-  DELETE_MISSED_A_COPY,
+  DELETE_MISSED_A_COPY(
+      "DeletedRecordsMayHaveReturned",
+      "a server rejoins that the operator saw apart from the cluster while it knew of deletes"),
 
-  /** A server loaded deleted records after a crash, an eviction or a restart without refill. */
+  /**
+   * A server loaded deleted records, because its records were not provably surplus, or because the
+   * user chose {@code Keep}. {@link SurplusStarts} finds the starts that this does not excuse.
+   */
   COLD_START(
       "DeletedRecordsMayHaveReturned",
       "the operator had seen a delete, and `onPlannedRestart` is not `Keep`"),

@@ -36,8 +36,9 @@ import java.util.stream.Stream;
  * Checks that a record does not return after an acknowledged delete. In particular, it must not
  * return after a refill, which is a restart with emptied storage.
  *
- * <p>A server may load deleted records after a crash, a pod eviction, a hibernation or a restart
- * with {@code Keep}. It may also load them if one of these events disturbed its refill:
+ * <p>A server must not load deleted records if its pod evidently could have started empty (see
+ * {@link SurplusStarts}). At other starts it may load them, and the {@link ReturnReportOracle} then
+ * requires the report. It may also load them if one of these events disturbed its refill:
  *
  * <ul>
  *   <li>Another Aerospike node failed or became full, or a Kubernetes node became unreachable.
@@ -74,6 +75,7 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
   private final OracleViolations violations;
   private final ExemptionOracle exemptions;
   private final ReturnReportOracle reports;
+  private final SurplusStarts surplus;
   private final RefillRequests requests;
   private final HibernationTracker hibernation = new HibernationTracker();
 
@@ -122,9 +124,11 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
       OperatorClock clock,
       ExemptionOracle exemptions,
       ReturnReportOracle reports,
+      SurplusStarts surplus,
       OracleViolations violations) {
     this.exemptions = exemptions;
     this.reports = reports;
+    this.surplus = surplus;
     this.requests = new RefillRequests(store);
     this.engine = engine;
     this.store = store;
@@ -145,6 +149,9 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
       incomplete.add(key);
     } else {
       exemptions.use(Exemption.DELETE_MISSED_A_COPY);
+      mesh.running().stream()
+          .filter(server -> server.isCutOff() && has(server, key))
+          .forEach(reports::missedDelete);
     }
   }
 
@@ -327,6 +334,8 @@ public final class ResurrectionOracle implements Oracle, MeshListener {
       report("node " + server + " was restarted by the operator and loaded", loaded);
     } else if (removal.isPresent()) {
       startedOnStalePvc(server, removal.get());
+    } else if (restart.isEmpty() && surplus.couldHaveStartedEmpty(server)) {
+      report("node " + server + " could have started empty, but loaded", loaded);
     } else if (!loaded.isEmpty()) {
       restart.ifPresentOrElse(
           time -> exemptions.use(Exemption.REFILL_ABANDONED, time),

@@ -54,6 +54,7 @@ import io.acko.adapters.simulation.oracle.SingleWriterOracle;
 import io.acko.adapters.simulation.oracle.StatusAccuracyOracle;
 import io.acko.adapters.simulation.oracle.StuckRepairOracle;
 import io.acko.adapters.simulation.oracle.SuccessorOracle;
+import io.acko.adapters.simulation.oracle.SurplusStarts;
 import io.acko.adapters.simulation.oracle.TemporarySettingsOracle;
 import io.acko.adapters.simulation.oracle.TransientFailureOracle;
 import io.acko.adapters.simulation.oracle.VolumeSizeOracle;
@@ -253,6 +254,8 @@ public final class OracleSet {
         add(
             env,
             new ReturnReportOracle(env.kubernetes().store(), env.aerospike().mesh(), violations));
+    SurplusStarts surplus =
+        add(env, new SurplusStarts(env.kubernetes().store(), env.aerospike().mesh()));
     return add(
         env,
         new ResurrectionOracle(
@@ -262,6 +265,7 @@ public final class OracleSet {
             env.operator().clock(),
             exemptions,
             reports,
+            surplus,
             violations));
   }
 
