@@ -5,14 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
+import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.adapters.simulation.kubernetes.PodBehavior;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +36,7 @@ class SurplusFaultsTest {
   private static final Duration FLUSHED = Duration.ofSeconds(3);
 
   private final WhiteBoxCluster cluster = new WhiteBoxCluster(/* seed= */ 5, MeshSettings.slow());
+  private int deaths;
 
   @ParameterizedTest(name = "Keep: {0}, operator stopped: {1}")
   @CsvSource({"true, true", "false, true", "false, false"})
@@ -136,6 +143,88 @@ class SurplusFaultsTest {
         .isZero();
   }
 
+  @Test
+  void podThatDiesAtEveryFillCanBeDrained() {
+    start();
+    String node = pod(1).pod().node();
+    killAtEveryFillWhile(pod -> pod.pod().node().equals(node));
+
+    cluster.drainNode(node).awaitReady();
+
+    assertThat(pod(1).pod().node()).isNotEqualTo(node);
+    assertRecordsAreUnchanged();
+  }
+
+  @Test
+  void podThatDiesAtEveryFillIsCuredByAnEdit() {
+    start();
+    String image = "aerospike:ce-8.1.2.6";
+    killAtEveryFillWhile(pod -> !runs(pod, image));
+
+    cluster.edit(spec -> spec.image(image)).awaitReady();
+
+    assertThat(cluster.env().user().pods()).allMatch(pod -> runs(pod, image));
+    assertRecordsAreUnchanged();
+  }
+
+  /** Kills the server of one pod whenever it receives records, and waits for the third time. */
+  private void killAtEveryFillWhile(Predicate<StoredObject> isFaulty) {
+    write(0, "new");
+    cluster.writeRecords(RECORDS).advance(OBSERVED).deleteRecords(RECORDS / 2).advance(OBSERVED);
+    cluster.crashPod(PODS.get(1));
+    killIfFilling(key(1), isFaulty);
+    cluster.await(() -> deaths >= 3);
+  }
+
+  private void killIfFilling(ObjectKey pod, Predicate<StoredObject> isFaulty) {
+    SimulationEnvironment env = cluster.env();
+    if (env.kubernetes().store().get(pod).filter(isFaulty).isPresent()
+        && env.aerospike().server(pod).filter(SurplusFaultsTest::isPartlyFilled).isPresent()) {
+      backOff(env.kubernetes().store().get(pod).orElseThrow());
+      env.aerospike().kill(pod);
+      env.kubernetes().crash(pod);
+    }
+    env.engine().after(Duration.ofSeconds(1), () -> killIfFilling(pod, isFaulty));
+  }
+
+  /**
+   * A real kubelet doubles its delay after each crash, but the simulated one does not do so for a
+   * server that has started. The delay gives the other servers the time to finish their migrations.
+   */
+  private void backOff(StoredObject pod) {
+    SimulationEnvironment env = cluster.env();
+    Instant end = env.engine().now().plusSeconds(Math.min(300, 10L << Math.min(5, deaths++)));
+    env.kubernetes()
+        .setPodBehavior(
+            new PodBehavior() {
+              @Override
+              public boolean crashes(StoredObject other) {
+                return other.uid().equals(pod.uid()) && env.engine().now().isBefore(end);
+              }
+
+              @Override
+              public boolean passesProbes(StoredObject other) {
+                return true;
+              }
+            });
+  }
+
+  private static boolean isPartlyFilled(Server server) {
+    return server.hasMigrationsLeft()
+        && server.namespaces().stream().anyMatch(data -> data.objects().all() > 0);
+  }
+
+  private static boolean runs(StoredObject pod, String image) {
+    return pod.spec().list("containers").maps().stream()
+        .anyMatch(container -> container.text("image").equals(Optional.of(image)));
+  }
+
+  private void assertRecordsAreUnchanged() {
+    assertAllAreNew(IntStream.range(0, RECORDS).boxed().toList());
+    assertThat(cluster.client().missing()).isZero();
+    assertThat(cluster.deletes().returned()).isZero();
+  }
+
   private void start() {
     cluster.spec().pvcs(true);
     cluster.create().awaitReady();
@@ -171,7 +260,11 @@ class SurplusFaultsTest {
   }
 
   private ObjectKey key(int pod) {
-    return cluster.env().user().pods().get(pod).key();
+    return pod(pod).key();
+  }
+
+  private StoredObject pod(int pod) {
+    return cluster.env().user().pods().get(pod);
   }
 
   private void assertAllAreNew(List<Integer> acknowledged) {

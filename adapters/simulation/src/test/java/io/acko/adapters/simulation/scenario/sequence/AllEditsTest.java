@@ -29,6 +29,9 @@ class AllEditsTest {
   /** The cases that always run, because they are known to be dangerous. */
   private static final List<String> DANGEROUS =
       List.of(
+          "change the image, during the wait, .* of the lowest pod, operator runs",
+          "change the image, during the wait, (crash|emptied volume|long power loss) of the lowest pod, operator stopped",
+          "change the image, in the middle, (crash|emptied volume|long power loss) of the .* pod, operator runs",
           "rename the data file, in the middle, .* of the lowest pod, operator runs",
           "rename the data file, in the middle, (long power loss|replaced machine) of the lowest pod, operator stopped",
           "replace the rack .*, in the middle, (deletion|replaced machine) of the lowest pod, operator (runs|stopped)",

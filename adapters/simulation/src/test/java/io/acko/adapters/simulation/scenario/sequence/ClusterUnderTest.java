@@ -294,6 +294,18 @@ final class ClusterUnderTest implements MeshListener {
     return servingClusters().stream().map(ClusterUnderTest::podsOf).anyMatch(expected::equals);
   }
 
+  /** Returns whether a pod delays the start of its server while the others copy its records. */
+  boolean hasWaitingPod() {
+    return remainingMigrations() > 0 && pods().stream().anyMatch(this::delaysItsServer);
+  }
+
+  private boolean delaysItsServer(int pod) {
+    return runningServer(pod).isEmpty()
+        && !down.contains(pod)
+        && pod(pod).filter(one -> one.pod().running() && !one.terminating()).isPresent()
+        && hasData(pod);
+  }
+
   long remainingMigrations() {
     return servingClusters().stream()
         .flatMap(List::stream)

@@ -60,7 +60,7 @@ record Edit(
   /** Every kind of edit that restarts pods, changes a running server or touches storage. */
   static final List<Edit> ALL =
       List.of(
-          of("change the image", set("image", "aerospike:ce-8.1.2.6")),
+          of("change the image", set("image", "aerospike:ce-8.1.2.6")).with(Trait.AWAITS_COPIES),
           of("change a setting by a restart", set(OPEN_FILES, 20_000)),
           of("raise the eviction threshold by a restart", set(THRESHOLD, 60))
               .after(set(THRESHOLD, 4))
@@ -120,6 +120,8 @@ record Edit(
 
   /** What an edit needs or does, apart from the change of the spec. */
   enum Trait {
+    /** A fault also hits while a restarted pod waits for the others to copy its records. */
+    AWAITS_COPIES,
     /** The operator cannot finish the edit, so the user reverts it in the end. */
     CANNOT_FINISH,
     /** The operator may refuse the revert. The user then keeps the edit. */
@@ -197,6 +199,16 @@ record Edit(
     return traits.contains(trait);
   }
 
+  /**
+   * Returns whether no deleted record may return while nothing fails. That requires room, a second
+   * replica, more pods than replicas, and an edit that does not stop all pods.
+   */
+  boolean mustKeepDeletes() {
+    return Stream.of(Trait.FULL, Trait.HIBERNATES, Trait.RESTORES).noneMatch(this::has)
+        && fewestReplicas() > 1
+        && Math.max(cluster.replicas(), editedReplicas()) < cluster.pods();
+  }
+
   JsonObject initialSpec() {
     JsonObject common = FieldEdit.applyAll(COMMON, cluster.spec(cluster.pods(), JsonObject.EMPTY));
     return FieldEdit.applyAll(preparation, common);
@@ -212,8 +224,12 @@ record Edit(
 
   /** Returns the lower of the replication factors before and after the edit. */
   int fewestReplicas() {
+    return Math.min(cluster.replicas(), editedReplicas());
+  }
+
+  private int editedReplicas() {
     JsonObject namespace =
         editedSpec().objects("aerospikeConfig", "namespaces").toList().getFirst();
-    return Math.min(cluster.replicas(), namespace.integer("replication-factor").orElseThrow());
+    return namespace.integer("replication-factor").orElseThrow();
   }
 }

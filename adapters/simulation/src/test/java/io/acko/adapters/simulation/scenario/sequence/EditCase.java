@@ -42,6 +42,8 @@ record EditCase(
     BEFORE("just before"),
     /** The operator has seen the new spec. A restart has not reached the first pod yet. */
     START("at the start"),
+    /** The first pod has restarted, and waits for the other servers to copy its records. */
+    WAIT("during the wait"),
     /** The first server has changed. If it was restarted, it has received half of its records. */
     MIDDLE("in the middle"),
     /** The change has finished, or has got as far as it can. */
@@ -93,6 +95,9 @@ record EditCase(
    * returns during the fault. The operator must then decide whether the removed pod is needed.
    */
   private boolean isWorthRunning() {
+    if (moment == Moment.WAIT && !(edit.has(Edit.Trait.AWAITS_COPIES) && step == Step.EDIT)) {
+      return false;
+    }
     boolean removesPod = edit.has(Edit.Trait.REMOVES_POD) && step == Step.EDIT;
     return switch (operator) {
       case RUNS -> moment != Moment.UNOBSERVED_END;

@@ -172,6 +172,7 @@ final class EditRun implements MeshListener {
     await(this::hasReachedSpec);
     if (cluster.isInSpec(StoredAccounts.NAMESPACE)) {
       writeFirstRecords(cluster.mesh().running().getFirst());
+      judges.deletes().deleteRecords();
     }
     if (cluster.isInSpec(Edit.OTHER_NAMESPACE)) {
       newClient(Edit.OTHER_NAMESPACE, "other load").add(COLD_RECORDS);
@@ -228,6 +229,14 @@ final class EditRun implements MeshListener {
         await(this::isSpecObserved);
         playFault();
       }
+      case WAIT -> {
+        cluster.mesh().setMigrationRate(SLOW);
+        apply(edited);
+        if (!await(cluster::hasWaitingPod)) {
+          judges.fail(new Failure(Requirement.SEQUENCE_RUNS, "no pod waits for its copies"));
+        }
+        playFault();
+      }
       case MIDDLE -> {
         applyAndAwaitMiddle(edited);
         playFault();
@@ -275,6 +284,7 @@ final class EditRun implements MeshListener {
 
   /** Leaves the objects that a restore brings back before the resource. */
   private void deleteResourceAndPods() {
+    judges.deletes().userDeletesStatus();
     cluster.pods().forEach(events::deletePod);
     env.user().edit(whole -> whole.with("metadata", whole.map("metadata").without("finalizers")));
     env.user().deleteClusterOrphaningObjects();
@@ -308,6 +318,9 @@ final class EditRun implements MeshListener {
     if (!await(() -> !faults.targets(editCase.fault()).isEmpty())) {
       judges.fail(new Failure(Requirement.SEQUENCE_RUNS, "the fault finds no pod"));
       return;
+    }
+    if (edit.mustKeepDeletes()) {
+      judges.deletes().requireNoneReturned("during an edit without a failure");
     }
     if (editCase.operator() != Operator.RUNS) {
       stopOperator();

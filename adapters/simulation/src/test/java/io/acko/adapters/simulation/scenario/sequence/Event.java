@@ -12,7 +12,12 @@ import java.util.stream.Stream;
 record Event(Timing timing, Action action, List<Integer> pods) {
   /** When an event happens, relative to the previous one. */
   enum Timing {
-    /** Halfway through the migration that the previous event has caused. */
+    /** While a restarted pod waits for the other servers to copy its records. */
+    DURING_WAIT("during the wait"),
+    /**
+     * Halfway through the migration that the previous event has caused. If a pod restarts, that is
+     * the migration which fills it.
+     */
     MEANWHILE("meanwhile"),
     /** When the migrations have ended, and nothing changes any more. */
     THEN("then");

@@ -8,6 +8,10 @@ record Failure(Requirement requirement, String details) {
     RECORDS_SURVIVE,
     /** If the exemption for destroyed records names a report, the status reports the loss. */
     LOSS_IS_REPORTED,
+    /** No deleted record returns if the other pods could hold every replica of a stopped pod. */
+    DELETES_LAST,
+    /** If deleted records are readable at the end, the status reports that. */
+    RETURN_IS_REPORTED,
     /** The operator restores service if it can know that the connected pods have every record. */
     NO_NEEDLESS_OUTAGE,
     /** When all pods can run again, service returns by itself or by following the status. */

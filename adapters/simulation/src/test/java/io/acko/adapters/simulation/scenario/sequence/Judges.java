@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Lets time pass while a {@link RecordsJudge} and an {@link OutageJudge} check the cluster every
- * second. After the first failure, every wait ends at once.
+ * Lets time pass while a {@link RecordsJudge}, a {@link DeletesJudge} and an {@link OutageJudge}
+ * check the cluster. After the first failure, every wait ends at once.
  */
 final class Judges {
   /** A real operator reconciles a changing cluster every second, which would cost more CPU time. */
@@ -27,6 +27,7 @@ final class Judges {
   private final SimulationEnvironment env;
   private final ClusterUnderTest cluster;
   private final RecordsJudge records;
+  private final DeletesJudge deletes;
   private final OutageJudge outages;
   private Optional<Failure> failure = Optional.empty();
 
@@ -46,11 +47,16 @@ final class Judges {
     this.cluster = cluster;
     env.operator().setPollInterval(POLL_INTERVAL);
     records = new RecordsJudge(cluster, accounts, replicas, this::fail);
+    deletes = new DeletesJudge(env, cluster, accounts, this::fail);
     outages = new OutageJudge(cluster, accounts, replicas, this::fail);
   }
 
   RecordsJudge records() {
     return records;
+  }
+
+  DeletesJudge deletes() {
+    return deletes;
   }
 
   OutageJudge outages() {
@@ -84,8 +90,9 @@ final class Judges {
 
   /** Gives the operator time to report a loss, and then judges the records for the last time. */
   void end() {
-    await(() -> !records.awaitsReport(), REPORT_SECONDS);
+    await(() -> !records.awaitsReport() && !deletes.awaitsReport(), REPORT_SECONDS);
     records.end();
+    deletes.end();
   }
 
   boolean awaitQuiet() {
@@ -95,6 +102,12 @@ final class Judges {
   /** Waits until half of a migration is done. Returns false if no migration takes place. */
   boolean awaitMigration() {
     return await(() -> isHalfMigrated() || isQuiet(), LONGEST_WAIT_SECONDS) && !isQuiet();
+  }
+
+  /** Waits until a pod waits for its copies. Returns false if no pod does so before its fill. */
+  boolean awaitWaitingPod() {
+    await(() -> cluster.hasWaitingPod() || isHalfMigrated() || isQuiet(), LONGEST_WAIT_SECONDS);
+    return failure.isEmpty() && cluster.hasWaitingPod();
   }
 
   boolean isQuiet() {

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.scenario.sequence;
 
+import io.acko.adapters.simulation.scenario.sequence.Event.Change;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -10,6 +11,12 @@ import java.util.stream.Stream;
  */
 record Sequence(InitialCluster cluster, List<Event> events) {
   private static final String SEPARATOR = ", ";
+
+  private static final List<Event.Action> HARMLESS =
+      List.of(Change.START, Change.STOP_OPERATOR, Change.START_OPERATOR);
+  private static final List<Event.Action> RESTARTS = List.of(Change.STOP, Change.CRASH);
+  private static final List<Event.Action> RESIZES =
+      List.of(Change.ADD_POD, Change.ADD_TWO_PODS, Change.REMOVE_POD);
 
   /** The inverse of {@link #toString}. */
   static Sequence parse(String name) {
@@ -25,6 +32,25 @@ record Sequence(InitialCluster cluster, List<Event> events) {
   /** Returns the number of events, without those in which the user follows advice. */
   int length() {
     return (int) events.stream().filter(event -> event.action() instanceof Event.Change).count();
+  }
+
+  /**
+   * Returns whether no deleted record may return. That is so if only one pod stops or crashes in a
+   * cluster with more pods than replicas, with or without the operator, or if the size changes
+   * once.
+   */
+  boolean mustKeepDeletes() {
+    List<Event> disturbances =
+        events.stream().filter(event -> !HARMLESS.contains(event.action())).toList();
+    return disturbances.size() <= 1 && disturbances.stream().allMatch(this::keepsDeletes);
+  }
+
+  private boolean keepsDeletes(Event event) {
+    return RESIZES.contains(event.action())
+        || (RESTARTS.contains(event.action())
+            && event.pods().size() == 1
+            && cluster.replicas() > 1
+            && cluster.pods() > cluster.replicas());
   }
 
   @Override

@@ -16,6 +16,7 @@ import io.acko.adapters.simulation.scenario.sequence.Event.Change;
 import io.acko.adapters.simulation.scenario.sequence.Event.Timing;
 import io.acko.adapters.simulation.scenario.sequence.Failure.Requirement;
 import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -97,23 +98,41 @@ final class SequenceRun {
 
   private void playEvents() {
     player.createCluster();
+    if (judges.await(this::isCreated, Judges.LONGEST_WAIT_SECONDS)) {
+      judges.deletes().deleteRecords();
+    } else {
+      judges.fail(new Failure(Requirement.SEQUENCE_RUNS, "the cluster does not form"));
+    }
     judges.awaitQuiet();
     cluster.mesh().setMigrationRate(SLOW);
     for (Event event : sequence.events()) {
-      boolean isDue = event.timing() == Timing.THEN ? judges.awaitQuiet() : judges.awaitMigration();
-      if (!isDue || !isPossible(event)) {
+      if (!await(event.timing()) || !isPossible(event)) {
         judges.fail(new Failure(Requirement.SEQUENCE_RUNS, "impossible: " + event));
         return;
       }
       play(event.action(), event.pods());
     }
 
-    if (judges.awaitMigration()) {
-      branch(Timing.MEANWHILE);
+    for (Timing timing : Timing.values()) {
+      if (await(timing)) {
+        branch(timing);
+      }
     }
-    if (judges.awaitQuiet()) {
-      branch(Timing.THEN);
-    }
+  }
+
+  private boolean isCreated() {
+    int pods = sequence.cluster().pods();
+    return cluster.mesh().running().stream().filter(one -> one.isStableMemberOf(pods)).count()
+        == pods;
+  }
+
+  /** Returns false if that moment does not come. */
+  private boolean await(Timing timing) {
+    return switch (timing) {
+      case DURING_WAIT -> judges.awaitWaitingPod();
+      case MEANWHILE -> judges.awaitMigration();
+      case THEN -> judges.awaitQuiet();
+    };
   }
 
   /**
@@ -146,6 +165,9 @@ final class SequenceRun {
       judges.fail(
           new Failure(Requirement.SERVICE_RETURNS, "all pods can run, but no cluster serves"));
     }
+    if (sequence.mustKeepDeletes()) {
+      judges.deletes().requireNoneReturned("after a single event");
+    }
     judges.end();
     violations
         .all()
@@ -171,6 +193,7 @@ final class SequenceRun {
     List<Event> events =
         Stream.<Event.Action>concat(Stream.of(Change.values()), Stream.of(Advice.values()))
             .flatMap(action -> targets(action).map(pods -> new Event(timing, action, pods)))
+            .filter(event -> timing != Timing.DURING_WAIT || !event.pods().isEmpty())
             .filter(this::isPossible)
             .toList();
     branches.add(new Branch(timing + " " + state(), events));
@@ -227,6 +250,8 @@ final class SequenceRun {
             cluster.status().problems().stream()
                 .filter(Problem::needsPerson)
                 .map(Problem::reason)
+                // This report changes neither the operator's behavior nor the user's.
+                .filter(reason -> reason != Reason.DELETED_RECORDS_MAY_HAVE_RETURNED)
                 .distinct()
                 .toList())
         .toString();

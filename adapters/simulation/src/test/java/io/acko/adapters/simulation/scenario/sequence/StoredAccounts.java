@@ -25,6 +25,9 @@ import java.util.function.Predicate;
  * also increments the balance of each account that this cluster lacks. That creates a record
  * without an owner, which later replaces the real one. The client leaves the other accounts alone,
  * because an update would copy them to the running servers, and so hide a later danger.
+ *
+ * <p>Before the first event, the client also deletes one record in every partition, so the files of
+ * every pod have deleted records.
  */
 final class StoredAccounts {
   static final String NAMESPACE = "test";
@@ -40,6 +43,9 @@ final class StoredAccounts {
 
   /** The accounts that were opened since the cluster was last stable. */
   private final Set<String> recent = new HashSet<>();
+
+  /** The records whose delete was acknowledged. */
+  private final List<String> deleted = new ArrayList<>();
 
   private int nextNumber;
   private boolean hasRecentLoss;
@@ -77,6 +83,32 @@ final class StoredAccounts {
       }
       intact.add(key);
     }
+  }
+
+  /** Writes and deletes a record in each partition. The cluster must be stable. */
+  void openAndDelete(Server server) {
+    int partitions = server.nodeNamespace(NAMESPACE).orElseThrow().partitions();
+    BitSet written = new BitSet();
+    for (int i = 0; written.cardinality() < partitions; i++) {
+      String key = "closed-" + i;
+      int partition = Digest160.partition("", key) % partitions;
+      if (!written.get(partition)) {
+        DataPath path = path(server);
+        if (!(path.write(key, NEW_ACCOUNT.text(), now()) instanceof DataPath.Write.Acked
+            && path.delete("", key) instanceof DataPath.Write.Acked)) {
+          throw new IllegalStateException("the cluster refuses " + key);
+        }
+        deleted.add(key);
+        written.set(partition);
+      }
+    }
+  }
+
+  /** Returns how many of the deleted records these servers have. */
+  long deletedOn(List<Server> servers) {
+    List<NodeNamespace> data =
+        servers.stream().flatMap(server -> server.nodeNamespace(NAMESPACE).stream()).toList();
+    return deleted.stream().filter(key -> isIn(data, key)).count();
   }
 
   /** Stops checking the accounts that have a TTL. */
