@@ -669,8 +669,7 @@ public enum PersistedKey {
       "/etc/aerospike/emptied-namespaces",
       "a pod",
       Writer.SERVER_CONTAINER,
-      "The Aerospike namespaces that the present server has started empty, because their records "
-          + "were surplus."),
+      "The Aerospike namespaces that the present server has started without stored records."),
   CONF_USED(
       Kind.POD_FILE,
       "/etc/aerospike/aerospike.conf.used",

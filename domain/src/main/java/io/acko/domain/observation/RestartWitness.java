@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 
 /**
  * The operator's statement that the cluster was stable with a pod, just before its planned restart.
- * The pod uses it if its last server has recorded no witness of its own, as in a cluster from ACKO.
- * The pod checks it against the members, so an outdated one empties nothing.
+ * The pod needs it if its last server has recorded no witness, as in a cluster from ACKO. The pod
+ * checks it against the members, so an outdated one empties nothing.
  *
  * @param factors the replication factor in effect, by Aerospike namespace
  * @param others the other members

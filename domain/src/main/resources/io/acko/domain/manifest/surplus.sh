@@ -304,38 +304,38 @@ empty_files() {
   done
   for path in "${used[@]}"; do finish_erasure "$path" || return; done
 }
-# Sets $used to the paths that have data, and $emptied if an earlier start has emptied one.
+# Sets $used to the paths that have data.
 inspect_files() {
   local end
   for path in $paths; do
     if is_being_erased "$path"; then
       true > __WAITING_FILE__
-      finish_erasure "$path" && emptied=1
+      finish_erasure "$path"
     fi
-    if has_data "$path"; then used+=("$path"); elif [[ -e ${path}__EMPTIED_SUFFIX__ ]]; then emptied=1; fi
+    if has_data "$path"; then used+=("$path"); fi
   done
 }
-# Sets $evidence to the witness that counts. The operator's is not for a second server of the pod.
+# Sets $evidence to the witness that counts. The operator's comes first, because a reverted edit
+# returns to a file with an old witness. It is not for a second server of the pod.
 select_witness() {
   local pod=
-  evidence=$witness why="another server may have missed writes"
-  if [[ -e $witness ]]; then [[ -s $witness ]]; return; fi
+  why="another server may have missed writes"
+  [[ ! -e $witness || -s $witness ]] || return
   evidence=/configmap/__RESTART_WITNESS_KEY__
-  why="no witness shows that the cluster was stable with this pod"
   read -r pod _ 2>/dev/null < "$evidence"
-  [[ $pod == "$POD_NAME" && ! -e /etc/aerospike/aerospike.conf.used ]]
+  [[ $pod == "$POD_NAME" && ! -e /etc/aerospike/aerospike.conf.used ]] && return
+  evidence=$witness why="no witness shows that the cluster was stable with this pod"
+  [[ -e $witness ]]
 }
 decide() {
-  local why='' used=() emptied='' evidence
+  local why used=() evidence
   inspect_files
-  if ((${#used[@]} > 0)); then
-    emptied=
-    select_witness && lock_files && await_proof && empty_files && emptied=1
-  fi
-  if [[ $emptied ]]; then
+  if ((${#used[@]} == 0)); then
+    echo "$namespace" >> __EMPTIED_FILE__
+  elif select_witness && lock_files && await_proof && empty_files; then
     echo "$namespace" >> __EMPTIED_FILE__
     say "namespace $namespace starts empty, because the other servers hold every replica"
-  elif [[ $why ]]; then
+  else
     say "namespace $namespace keeps its records: $why"
   fi
   # The next server can get records that the members of the witness lack.

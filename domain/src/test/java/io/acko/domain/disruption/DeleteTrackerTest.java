@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.TestCluster;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.state.topology.SurplusRecords;
 import io.acko.domain.status.DeleteHistory;
 import io.acko.domain.status.KnownDeletes;
 import io.acko.domain.status.Reason;
@@ -142,6 +144,32 @@ class DeleteTrackerTest {
     delete(POD, 1);
 
     assertThat(report()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void returnToAnAbandonedFileIsReportedUnlessThePodStartsEmpty(boolean startsEmpty) {
+    ClusterSpec original = cluster.spec();
+    String renamed =
+        """
+        {aerospikeConfig: {namespaces: [{name: test, replication-factor: 2, storage-engine:
+          {type: device, file: /opt/aerospike/data/renamed.dat, filesize: 2G}}]}}
+        """;
+    delete("demo-0-0", 1);
+    restartWith(PersistentClusters.edited(original, renamed), /* startsEmpty= */ true);
+    assertThat(report()).isEmpty();
+
+    restartWith(original, startsEmpty);
+
+    assertThat(report().isEmpty()).isEqualTo(startsEmpty);
+  }
+
+  private void restartWith(ClusterSpec spec, boolean startsEmpty) {
+    cluster.withSpec(spec).addPod(POD, 0, "A1");
+    cluster.joined("C" + clusters++).reporting(FILE, "f");
+    String marker = "config/test/storage-engine." + SurplusRecords.MARKER;
+    cluster.pod(POD).responses().set(marker, startsEmpty ? "1" : "0");
+    cluster.withHistoryUpdated();
   }
 
   private void cutOff() {

@@ -339,6 +339,23 @@ class SurplusScriptTest {
   }
 
   @Test
+  void witnessOfTheOperatorReplacesThatOfAnAbandonedFile() throws Exception {
+    leave();
+    write(WITNESS, Files.readString(directory.resolve(WITNESS)).replace(" 7 ", " 3 "));
+    writeRestartWitness("demo-0-1");
+
+    assertThat(decide()).isEqualTo("empty");
+  }
+
+  @Test
+  void listsANamespaceWithoutDataAsEmpty() throws Exception {
+    write("etc/aerospike.conf", conf("file %1$s/new.dat"));
+
+    assertThat(decide()).isEqualTo("keeps");
+    assertThat(directory.resolve("etc/emptied-namespaces")).hasContent("test");
+  }
+
+  @Test
   void erasesOnlyTheBlocksOfARawDeviceThatAServerReads() throws Exception {
     leaveWithDevice("test");
 

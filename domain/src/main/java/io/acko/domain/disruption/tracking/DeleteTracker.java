@@ -21,6 +21,7 @@ import io.acko.domain.status.Store;
 import io.acko.domain.status.Truncation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -219,6 +220,13 @@ final class DeleteTracker {
       // The kubelet can report the container later than the server responds.
       boolean lacksContainer = store.server().container().isEmpty();
       stores.put(name, lacksContainer ? store.withServer(serverOf(pod.get())) : store);
+    } else if (mayHaveUnusedFile(name, store)) {
+      // A reverted edit returns to the old file, so the pod stays marked.
+      if (servers.containsKey(name)
+          && !SurplusRecords.hasStartedEmpty(facts.observed(), name, records.name())) {
+        started.add(name);
+      }
+      stores.put(name, presentStore(name));
     } else if (!servers.containsKey(name)) {
       stores.remove(name);
     } else if (inspect(name, store).mayHaveBeenLoaded() && !hasOnlyStartedEmpty(name)) {
@@ -229,6 +237,15 @@ final class DeleteTracker {
     } else {
       stores.remove(name);
     }
+  }
+
+  /** Returns whether the pod has the PVCs of the store, but uses another file on them, or none. */
+  private boolean mayHaveUnusedFile(String name, Store store) {
+    Store present = presentStore(name);
+    return !Collections.disjoint(store.pvcs().values(), present.pvcs().values())
+        && store.file().isPresent()
+        && present.file().isPresent()
+        && !(servers.containsKey(name) && present.file().equals(store.file()));
   }
 
   private boolean hasNewServer(String name, Store store) {

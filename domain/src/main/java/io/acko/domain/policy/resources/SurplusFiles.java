@@ -58,7 +58,10 @@ final class SurplusFiles {
             .current()
             .filter(entry -> entry.type() instanceof DisruptionType.Restart)
             .filter(entry -> entry.pods().size() == 1 && entry.refill().isEmpty());
-    if (restart.isEmpty() || allowed.isEmpty()) {
+    // After a loss, a file to which a reverted edit returns may have the last copy of a record.
+    if (restart.isEmpty()
+        || allowed.isEmpty()
+        || facts.operatorState().possibleDataLoss().isPresent()) {
       return Optional.empty();
     }
     String pod = restart.get().pods().firstKey();

@@ -19,8 +19,9 @@ import java.util.List;
  */
 public final class SurplusRecords {
   /**
-   * The start script gives an emptied namespace this setting with the value 1, because a pod has no
-   * other way to tell the operator. The setting does nothing on empty storage (server 8.1.2).
+   * The start script gives a namespace without stored records this setting with the value 1,
+   * because a pod has no other way to tell the operator. The setting does nothing on empty storage
+   * (server 8.1.2).
    */
   public static final String MARKER = "defrag-startup-minimum";
 
@@ -41,7 +42,7 @@ public final class SurplusRecords {
         .toList();
   }
 
-  /** Returns whether the pod's server says that it has started without its surplus records. */
+  /** Returns whether the pod's server says that it has loaded no stored record. */
   public static boolean hasStartedEmpty(ObservedCluster observed, String pod, String namespace) {
     return observed
             .node(pod)

@@ -49,6 +49,9 @@ final class SurplusGate implements MeshListener {
   /** The emptied files that no server has opened since, by {@link #id}. */
   private final Set<String> emptied = new TreeSet<>();
 
+  /** The first file of each namespace whose next server finds no data, by {@link #id}. */
+  private final Set<String> blank = new TreeSet<>();
+
   /** A server process with the number of clusters that it had seen. */
   private record Member(Server server, int generation) {
     static Member of(Server server) {
@@ -85,7 +88,9 @@ final class SurplusGate implements MeshListener {
     watched.add(server);
     VolumeMounts mounts = server.startParameters().mounts();
     for (ConfBlock namespace : withFiles(server.startParameters().conf())) {
-      if (emptied.removeAll(paths(namespace).stream().map(path -> id(mounts, path)).toList())) {
+      List<String> files = paths(namespace).stream().map(path -> id(mounts, path)).toList();
+      boolean wasEmptied = emptied.removeAll(files);
+      if (blank.removeAll(files) || wasEmptied) {
         server
             .settings()
             .namespace(namespace.name())
@@ -229,10 +234,10 @@ final class SurplusGate implements MeshListener {
                 .filter(path -> mesh.hasHeader(mounts.volume(path), path))
                 .toList();
         Witness witness =
-            Optional.ofNullable(witnesses.get(file))
-                .map(WitnessFile::witness)
-                .orElseGet(() -> ofOperator.flatMap(one -> resolve(one, namespace.name())))
-                .orElse(null);
+            select(Optional.ofNullable(witnesses.get(file)), namespace.name()).orElse(null);
+        if (paths.isEmpty()) {
+          blank.add(file);
+        }
         boolean isPossible =
             witness != null
                 && allowed.contains(namespace.name())
@@ -255,6 +260,13 @@ final class SurplusGate implements MeshListener {
         progressAt = mesh.time().now();
       }
       return true;
+    }
+
+    private Optional<Witness> select(Optional<WitnessFile> own, String namespace) {
+      boolean isRevoked = own.filter(file -> file.witness().isEmpty()).isPresent();
+      return ofOperator.isPresent() && !isRevoked
+          ? resolve(ofOperator.get(), namespace)
+          : own.flatMap(WitnessFile::witness);
     }
 
     private boolean keepsWaiting(Proof proof, Witness witness) {
