@@ -1,14 +1,21 @@
 package io.acko.application.plan;
 
+import io.acko.domain.aerospike.info.CommitLevel;
 import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.facts.SurplusNamespaces;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.LifecycleSettings;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.state.storage.DeletedRecords;
 import io.acko.domain.state.storage.NamespaceStorage;
-import io.acko.domain.status.OperationState;
+import io.acko.domain.status.DeleteHistory;
+import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,43 +25,88 @@ import java.util.stream.Stream;
  * Finds the namespaces in which a change can bring deleted records back.
  *
  * <p>A starting Aerospike server rebuilds its index from storage, and can load deleted records that
- * were not overwritten yet. A refill prevents that by restarting the pod with empty storage.
+ * were not overwritten yet. Normally a pod starts empty to prevent that. This class covers the
+ * specs with which it cannot, and {@link RolloutWalk} covers a lack of room.
  */
 public final class DeletedRecordRisks {
+  private static final String HAS_DELETES = "has had deletes or truncations";
+
   private DeletedRecordRisks() {}
 
   /**
-   * Returns the risks. Missing server statistics are also reported as a risk. The statistics are
-   * often missing, because the user's machine cannot reach the pod IPs.
+   * Returns the risks.
    *
+   * @param before the spec that the pods run
    * @param cluster the observed cluster with the proposed spec
-   * @param simulated whether the statistics come from a simulation, which has had no deletes
+   * @param state the operator's state after its first reconcile with the proposed spec
+   * @param simulated whether the cluster is a simulation, which has had no deletes
    */
   public static Stream<ChangeRisk> of(
+      ClusterSpec before,
       ObservedCluster cluster,
       List<PodImpact> pods,
-      Optional<OperationState> operation,
+      PersistedOperatorState state,
       boolean simulated,
       Instant now) {
+    return Stream.concat(
+        ofSettings(before, cluster.spec(), cluster.names()),
+        ofStops(before, SafetyContext.of(cluster, state, now), pods, simulated));
+  }
+
+  /**
+   * Returns the risk of a restart that goes ahead although the pods lack the room to start empty.
+   */
+  static ChangeRisk withoutRoom(String namespace) {
+    return risk(
+        namespace,
+        HAS_DELETES + keptBecause("the other pods have no room to copy a pod's records"));
+  }
+
+  /** Returns a risk for each namespace whose pods no longer start empty because of the edit. */
+  private static Stream<ChangeRisk> ofSettings(
+      ClusterSpec before, ClusterSpec desired, ObjectNames names) {
+    return stored(desired, names).stream()
+        .filter(name -> keepingSetting(before, names, name).isEmpty())
+        .flatMap(
+            name ->
+                keepingSetting(desired, names, name).stream()
+                    .map(
+                        setting ->
+                            risk(
+                                name,
+                                "with %s, the pods keep their storage, so %s after every restart, drain or crash"
+                                    .formatted(setting, LastResort.DELETES_RETURN))));
+  }
+
+  /** Returns the setting with which the user makes the pods keep their storage, if there is one. */
+  private static Optional<String> keepingSetting(
+      ClusterSpec spec, ObjectNames names, String namespace) {
+    if (spec.lifecycle().keepsOnRestart()) {
+      return Optional.of("spec.lifecycle.onPlannedRestart: Keep");
+    }
+    if (spec.lifecycle().cacheNamespaces().contains(namespace)) {
+      return Optional.of("its entry in spec.lifecycle.cacheNamespaces");
+    }
+    return SurplusNamespaces.overridesCommitLevel(spec, names, namespace)
+        ? Optional.of("a " + CommitLevel.SETTING + " other than " + CommitLevel.ALL)
+        : Optional.empty();
+  }
+
+  private static Stream<ChangeRisk> ofStops(
+      ClusterSpec before, SafetyContext facts, List<PodImpact> pods, boolean simulated) {
+    ObservedCluster cluster = facts.observed();
     ClusterResource resource = cluster.resource();
     if (has(pods, PodImpact.Action.HIBERNATE)) {
       return risks(
-          NamespaceStorage.of(resource.spec(), resource.names())
-              .filter(NamespaceStorage::canRestoreDeletedRecords)
-              .map(NamespaceStorage::name)
-              .distinct()
-              .toList(),
+          stored(resource.spec(), resource.names()),
           "deleted, truncated or evicted records can return when the cluster resumes; with two"
               + " or more replicas, prevent it by running acko restart --refill after the last delete");
     }
-    String consequence =
-        "the restart can bring deleted records back; to prevent it, " + DeletedRecords.REMEDY;
     if (!has(pods, PodImpact.Action.RESTART)) {
       return Stream.empty();
     }
     // The namespaces in which a requested refill is not possible until the user allows data loss.
-    List<String> kept =
-        PlannedRefills.prevented(SafetyContext.of(cluster, cluster.storedState(), now));
+    List<String> kept = PlannedRefills.prevented(facts);
     if (!kept.isEmpty()) {
       // The command that allows data loss is omitted in a simulation, because its change ID would
       // not be valid for the real cluster.
@@ -80,19 +132,31 @@ public final class DeletedRecordRisks {
     if (!accepted.isEmpty()) {
       return accepted.stream();
     }
-    return simulated
-        ? risks(
-            DeletedRecords.possible(cluster, operation),
-            "if it has had deletes, truncations or evictions, and a pod cannot start empty, "
-                + consequence)
-        : Stream.concat(
-            risks(
-                DeletedRecords.reported(cluster, operation),
-                "has had deletes, truncations or evictions, so " + consequence),
-            risks(
-                DeletedRecords.unknown(cluster, operation),
-                "not every Aerospike node reported its statistics. If there were deletes, "
-                    + consequence));
+    DeleteHistory history = facts.operatorState().disruption().deletes();
+    LifecycleSettings lifecycle = resource.spec().lifecycle();
+    String deletes = simulated ? "may have had deletes or truncations" : HAS_DELETES;
+    return DeletedRecords.inOldFiles(
+            before, resource.spec(), resource.names(), facts.operatorState().operation())
+        .stream()
+        .filter(name -> !lifecycle.keepsOnRestart() && !lifecycle.cacheNamespaces().contains(name))
+        .filter(name -> simulated || history.isKnownIn(name))
+        .flatMap(
+            name ->
+                SurplusNamespaces.obstacle(facts, name).stream()
+                    .map(cause -> risk(name, deletes + keptBecause(cause))));
+  }
+
+  private static String keptBecause(String cause) {
+    return ". The restarted pods keep their storage because %s, so %s"
+        .formatted(cause, LastResort.DELETES_RETURN);
+  }
+
+  private static List<String> stored(ClusterSpec spec, ObjectNames names) {
+    return NamespaceStorage.of(spec, names)
+        .filter(NamespaceStorage::canRestoreDeletedRecords)
+        .map(NamespaceStorage::name)
+        .distinct()
+        .toList();
   }
 
   private static boolean has(List<PodImpact> pods, PodImpact.Action action) {
@@ -100,7 +164,10 @@ public final class DeletedRecordRisks {
   }
 
   private static Stream<ChangeRisk> risks(List<String> namespaces, String what) {
-    return namespaces.stream()
-        .map(name -> new ChangeRisk(ChangeRisk.Type.DELETED_RECORDS, "namespace " + name, what));
+    return namespaces.stream().map(name -> risk(name, what));
+  }
+
+  private static ChangeRisk risk(String namespace, String what) {
+    return new ChangeRisk(ChangeRisk.Type.DELETED_RECORDS, "namespace " + namespace, what);
   }
 }

@@ -81,7 +81,7 @@ public final class RolloutForecaster {
         .forEach(waits::add);
     waits.addAll(failingPods());
     waits.addAll(walk.waits());
-    List<ChangeRisk> risks = new ArrayList<>(walk.downtime());
+    List<ChangeRisk> risks = new ArrayList<>(walk.risks());
     boolean isSpecHeld =
         waits.stream().anyMatch(wait -> wait.reason() == Reason.SPEC_WOULD_LOSE_DATA);
     walk.steps().forEach(step -> risks.addAll(risks(step, isSpecHeld)));

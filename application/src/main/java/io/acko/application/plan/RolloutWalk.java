@@ -39,7 +39,7 @@ final class RolloutWalk {
   private final List<PodImpact> pods;
   private final List<Assessment> steps = new ArrayList<>();
   private final List<Problem> waits = new ArrayList<>();
-  private final List<ChangeRisk> downtime = new ArrayList<>();
+  private final List<ChangeRisk> risks = new ArrayList<>();
   private final List<PlannedHold> holds = new ArrayList<>();
   private Optional<ClusterCapacity> capacity;
 
@@ -80,8 +80,8 @@ final class RolloutWalk {
     return List.copyOf(holds);
   }
 
-  List<ChangeRisk> downtime() {
-    return List.copyOf(downtime);
+  List<ChangeRisk> risks() {
+    return List.copyOf(risks);
   }
 
   private void changeRunningNodes(List<ConfigChangeImpact> configuration) {
@@ -191,8 +191,8 @@ final class RolloutWalk {
   }
 
   /**
-   * Simulates one step that stops pods. Records its waits, downtime and migration holds, and
-   * updates the predicted capacity for the next step.
+   * Simulates one step that stops pods. Records its waits, risks and migration holds, and updates
+   * the predicted capacity for the next step.
    */
   private void disrupt(String description, DisruptionRequest request) {
     SafetyContext judged = context.with(EffectClassifier.classify(request, context));
@@ -208,13 +208,16 @@ final class RolloutWalk {
       step.breaches(Limit.Outcome.STOPS_WRITES)
           .forEach(
               (name, breach) ->
-                  downtime.add(
+                  risks.add(
                       new ChangeRisk(
                           ChangeRisk.Type.DOWNTIME,
                           "namespace " + name,
                           "rejects writes %s: it would %s. The restart adds room, so the operator does not wait"
                               .formatted(step.situation(), breach.describe()))));
     }
+    disruption.acceptedReturnOfDeletes().stream()
+        .map(DeletedRecordRisks::withoutRoom)
+        .forEach(risks::add);
     if (capacity.isEmpty()) {
       return;
     }

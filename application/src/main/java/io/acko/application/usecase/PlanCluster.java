@@ -174,7 +174,7 @@ public final class PlanCluster {
     List<ChangeRisk> risks =
         new ArrayList<>(
             new ChangeRiskAnalyzer(before, desiredSpec, stored.names()).of(pods, configuration));
-    DeletedRecordRisks.of(withNodeInfo, pods, next.stateAlways().operation(), simulated, now)
+    DeletedRecordRisks.of(before, withNodeInfo, pods, next.stateAlways(), simulated, now)
         .forEach(risks::add);
     risks.addAll(forecast.risks());
     return new ChangePreview(

@@ -1,5 +1,6 @@
 package io.acko.application.usecase;
 
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -91,7 +92,8 @@ public record RestartEdit(String id, List<String> pods, boolean refill) implemen
                   "has no other copy of the records of namespace "
                       + String.join(", ", single)
                       + ", so a refill would lose them",
-                  "to give them up, delete the pod's PVCs and the pod, and restore a backup"));
+                  "to give them up, delete the pod's PVCs and the pod, and restore a backup"
+                      + LastResort.ALTHOUGH_DELETES_RETURN));
     }
     List<String> kept = DeletedRecords.withoutSpareNode(spec, names).toList();
     return kept.isEmpty()
@@ -101,7 +103,8 @@ public record RestartEdit(String id, List<String> pods, boolean refill) implemen
                 "has no more pods than namespace "
                     + String.join(", ", kept)
                     + " has replicas, so the pods would keep their storage",
-                "add a pod first, or restart without --refill"));
+                "add a pod first, or restart without --refill"
+                    + LastResort.ALTHOUGH_DELETES_RETURN));
   }
 
   /**

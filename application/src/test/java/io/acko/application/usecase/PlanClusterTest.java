@@ -14,6 +14,7 @@ import io.acko.application.port.kubernetes.TemplateRepository;
 import io.acko.application.port.runtime.AerospikeInfoReader;
 import io.acko.application.reconcile.FakeCommander;
 import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.TestPod;
 import io.acko.domain.aerospike.diff.ChangeImpact;
@@ -80,13 +81,77 @@ class PlanClusterTest {
   }
 
   @Test
-  void restartWithoutStatisticsMentionsDeletedRecordsAndTheRemedy() {
+  void restartWithoutKnownDeletesHasNoRisk() {
     ClusterSpec spec = Clusters.persistent(3);
 
-    assertThat(preview(running(spec, 3, 3), image(spec)).risks())
+    assertThat(preview(running(spec, 3, 3), image(spec)).risks()).isEmpty();
+  }
+
+  @Test
+  void restartWithDeletesWaitsForAChoiceOnlyWithoutRoom() {
+    ClusterSpec upgraded = image(Clusters.persistent(3));
+
+    ChangePreview waiting = previewWithDeletes(/* usedPercent= */ 55, upgraded);
+
+    assertThat(waiting.verdict()).isEqualTo(PlanVerdict.WOULD_WAIT);
+    assertThat(waiting.forecast().waits())
         .singleElement()
-        .satisfies(risk -> assertThat(risk.what()).contains("If there were deletes", "Refill"));
-    assertThat(preview(running(spec, 3, 3), spec).risks()).isEmpty();
+        .satisfies(
+            wait ->
+                assertThat(wait.advice().action()).contains("spec.size to 4", "Refill", "Keep"));
+    for (ChangePreview withRoom :
+        List.of(
+            previewWithDeletes(/* usedPercent= */ 30, upgraded),
+            previewWithDeletes(/* usedPercent= */ 55, image(Clusters.persistent(4))))) {
+      assertThat(withRoom.forecast().waits()).isEmpty();
+      assertThat(withRoom.risks()).isEmpty();
+    }
+  }
+
+  private static ChangePreview previewWithDeletes(int usedPercent, ClusterSpec desired) {
+    TestCluster cluster =
+        TestCluster.stable(Clusters.persistent(3))
+            .withAgents()
+            .toldToHold(Duration.ofMinutes(5))
+            .reporting("namespace/test/storage-engine.file[0]", "f")
+            .reporting("namespace/test/client_delete_success", "1")
+            .reporting("namespace/test/data_used_pct", String.valueOf(usedPercent));
+    ObservedCluster observed = cluster.observed();
+    return new PlanCluster(
+            RECONCILIATION,
+            _ -> new ReadResult.Found<>(observed),
+            NO_TEMPLATES,
+            (_, _) -> observed.aerospike().nodes(),
+            new FakeCommander(),
+            cluster::now)
+        .plan(Clusters.KEY, desired)
+        .known()
+        .orElseThrow();
+  }
+
+  @Test
+  void editThatMakesThePodsKeepTheirStorageIsARisk() {
+    ClusterSpec spec = Clusters.persistent(3);
+    JsonObject config = spec.document().map("aerospikeConfig");
+    Map<String, JsonObject> edits =
+        Map.of(
+            "onPlannedRestart: Keep",
+            Doc.of("{lifecycle: {onPlannedRestart: Keep}}"),
+            "cacheNamespaces",
+            Doc.of("{lifecycle: {cacheNamespaces: [test]}}"),
+            "write-commit-level-override",
+            JsonObject.of(
+                "aerospikeConfig",
+                namespace(config, "write-commit-level-override", JsonValue.of("master"))));
+
+    edits.forEach(
+        (setting, edit) -> {
+          ClusterSpec edited = ClusterSpec.read(spec.document().overlaidBy(edit));
+          assertThat(preview(running(spec, 3, 3), edited).risks())
+              .singleElement()
+              .satisfies(risk -> assertThat(risk.what()).contains(setting, "records can return"));
+          assertThat(preview(running(edited, 3, 3), image(edited)).risks()).isEmpty();
+        });
   }
 
   @Test

@@ -30,7 +30,9 @@ class KeptDataE2E {
 
     assertThat(cluster.events("DeletedRecordsMayReturn"))
         .singleElement()
-        .satisfies(event -> assertThat(event.getMessage()).contains("namespace test", "Refill"));
+        .satisfies(
+            event ->
+                assertThat(event.getMessage()).contains("Namespace test", "cannot start empty"));
     cluster.assertNoRecordLost();
   }
 

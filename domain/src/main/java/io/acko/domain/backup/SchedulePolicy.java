@@ -389,7 +389,7 @@ final class SchedulePolicy {
     if (backup.state().isUnreadable()) {
       return backup.describe() + ". No backup is deleted until you confirm a later one";
     }
-    return "%s. No backup is deleted. To get missing records back, run: %s, then take a new backup and read this status again. Only if %s has the right data, confirm that backup. To do so, run: %s"
+    return "%s. No backup is deleted. To get missing records back, although deleted records can return, run: %s, then take a new backup and read this status again. Only if %s has the right data, confirm that backup. To do so, run: %s"
         .formatted(
             backup.describe(),
             ScheduleCommands.restore(schedule),

@@ -24,6 +24,32 @@ public record LastResort(String step, Optional<String> command, String cost) {
   public static final String LOSES_ONLY_COPIES =
       "you give up every record of which no other pod has a current copy";
 
+  /** The cost of a start from old files, and of a restore. */
+  public static final String DELETES_RETURN = "deleted records can return";
+
+  /** Ends an advice that has the cost {@link #DELETES_RETURN}. */
+  public static final String ALTHOUGH_DELETES_RETURN = ", although " + DELETES_RETURN;
+
+  /** The cost of deleting an unready pod without the safety checks. */
+  public static final String DELETES_POD =
+      "this loses the records that only this pod holds outside a PVC, or in a data file that the spec no longer uses. If the pod keeps its storage, "
+          + DELETES_RETURN;
+
+  /** The cost of deleting a pod while the operator does not know where the replicas are. */
+  public static final String DELETES_UNKNOWN_POD =
+      "the pod may hold the last replica of some records. If it keeps its storage, "
+          + DELETES_RETURN;
+
+  /** The cost of listing an Aerospike namespace as a cache. */
+  public static final String UNPROTECTS_CACHE =
+      "the operator no longer protects its records in any change or drain, and " + DELETES_RETURN;
+
+  /** The cost of setting {@code min-cluster-size} to 1. */
+  public static final String SERVES_INCOMPLETE =
+      "the records of the missing pods read as absent or outdated, an update of such a record loses data, and "
+          + DELETES_RETURN
+          + ". The protection stays off until you remove the setting";
+
   /** Creates a last resort that has no command. */
   public LastResort(String step, String cost) {
     this(step, Optional.empty(), cost);

@@ -24,6 +24,11 @@ public record DeleteHistory(SortedMap<String, KnownDeletes> namespaces, Optional
     namespaces = ImmutableSortedMap.copyOf(namespaces);
   }
 
+  /** Returns whether the storage of any pod may have deleted records of the namespace. */
+  public boolean isKnownIn(String namespace) {
+    return !namespaces.getOrDefault(namespace, KnownDeletes.NONE).stores().isEmpty();
+  }
+
   /** Returns the truncations that the operator has yet to apply again. */
   public List<Truncation> pendingTruncations() {
     return namespaces.values().stream().flatMap(one -> one.replay().pending().stream()).toList();

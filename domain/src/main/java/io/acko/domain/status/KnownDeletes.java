@@ -1,5 +1,6 @@
 package io.acko.domain.status;
 
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.json.ImmutableSortedMap;
 import java.util.Collections;
 import java.util.List;
@@ -28,6 +29,12 @@ public record KnownDeletes(
           Collections.emptySortedMap(),
           List.of(),
           TruncationReplay.NONE);
+
+  /** The settings with which a pod that has known deletes restarts although room is lacking. */
+  public static final String REFILL_OR_KEEP =
+      "set spec.lifecycle.onPlannedRestart to Refill, which empties each pod while some records have only one running copy; or set it to Keep, with which "
+          + LastResort.DELETES_RETURN
+          + " at every start, without a report";
 
   public KnownDeletes {
     stores = ImmutableSortedMap.copyOf(stores);

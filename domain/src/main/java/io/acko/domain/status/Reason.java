@@ -24,12 +24,15 @@ public enum Reason implements ApiEnum {
       "RecordsMayBeLost",
       Category.DATA_LOSS,
       "so many Aerospike nodes lost their storage that some records may have lost all their replicas; this is reported for 24 hours",
-      "this report ends 24 hours after the loss; check the records, and restore missing ones"),
+      "this report ends 24 hours after the loss; check the records, and restore missing ones"
+          + LastResort.ALTHOUGH_DELETES_RETURN),
   RECORDS_MAY_BE_OVERWRITTEN(
       "RecordsMayBeOverwritten",
       Category.DATA_LOSS,
       "the cluster may have served clients while some stored records had no current copy on a running server. An update during that time replaces the stored record; this is reported for 24 hours",
-      "check the records that clients updated during the failure, and repair them from a backup; this report ends after 24 hours"),
+      "check the records that clients updated during the failure, and repair them from a backup"
+          + LastResort.ALTHOUGH_DELETES_RETURN
+          + "; this report ends after 24 hours"),
   RECENT_WRITES_MAY_BE_LOST(
       "RecentWritesMayBeLost",
       Category.DATA_LOSS,
@@ -44,8 +47,7 @@ public enum Reason implements ApiEnum {
           "if a volume is permanently lost, delete its PVC and its pod",
           LastResort.LOSES_ONLY_COPIES),
       new LastResort(
-          "set spec.aerospikeConfig.service.min-cluster-size to 1",
-          "the records of the missing pods read as absent or outdated, and an update of such a record loses data. The protection stays off until you remove the setting")),
+          "set spec.aerospikeConfig.service.min-cluster-size to 1", LastResort.SERVES_INCOMPLETE)),
   RECORDS_UNAVAILABLE(
       "RecordsUnavailable",
       Category.DATA_UNAVAILABLE,
@@ -91,7 +93,9 @@ public enum Reason implements ApiEnum {
       "OutOfFreeBlocks",
       Category.STOP_WRITES,
       "a namespace has no free blocks except those that are reserved for defragmentation, so writes fail",
-      "raise data-size or filesize, which restarts the pods and may skip their refill; if the restart waits, add Aerospike nodes",
+      "raise data-size or filesize, which restarts the pods and may skip their refill, so "
+          + LastResort.DELETES_RETURN
+          + "; if the restart waits, add Aerospike nodes",
       deleteRecords()),
   SET_QUOTA(
       "SetQuota",
@@ -162,7 +166,7 @@ public enum Reason implements ApiEnum {
           .or(
               new LastResort(
                   "if the Aerospike namespace is a cache, list it in spec.lifecycle.cacheNamespaces",
-                  "the operator no longer protects its records in any change or drain")),
+                  LastResort.UNPROTECTS_CACHE)),
       consent("the evicted records are lost")),
   TOO_MANY_NODES_LOST(
       "TooManyNodesLost",
@@ -235,7 +239,8 @@ public enum Reason implements ApiEnum {
       "ReplicasIncomplete",
       Category.BLOCKED,
       "an Aerospike node ran out of free blocks and may lack some writes, and the pod that has those writes would be emptied or removed",
-      "if deleted records have returned after a crash, delete those records again; whatever the cause, you can restart all pods once without a refill, or repeat the missing writes",
+      "if deleted records have returned after a crash, delete those records again; whatever the cause, you can repeat the missing writes, or restart all pods once without a refill"
+          + LastResort.ALTHOUGH_DELETES_RETURN,
       consent("the writes that only this pod has are lost")),
   DATA_NOT_PERSISTED(
       "DataNotPersisted",
@@ -247,7 +252,9 @@ public enum Reason implements ApiEnum {
       "MetadataNotPersisted",
       Category.BLOCKED,
       "hibernation would lose index definitions and UDFs, because pods with an older template do not store them on a PVC",
-      "unset spec.lifecycle.hibernated, run acko restart and hibernate again",
+      "unset spec.lifecycle.hibernated, run acko restart and hibernate again"
+          + LastResort.ALTHOUGH_DELETES_RETURN
+          + " when the cluster resumes",
       new LastResort(
           "set spec.validationPolicy.skipWorkDirValidate: true",
           "the index definitions and UDFs are lost")),
@@ -261,6 +268,12 @@ public enum Reason implements ApiEnum {
       Category.BLOCKED,
       "a change would take an Aerospike node to a limit at which it stops writes",
       "add room, or revert the change; the status gives the numbers"),
+  DELETED_RECORDS_WOULD_RETURN(
+      "DeletedRecordsWouldReturn",
+      Category.BLOCKED,
+      "records were deleted or truncated, and a restart would bring them back: the other pods have no room to copy the pod's records, so the pod cannot start empty",
+      "add pods, so that the copies fit; or " + KnownDeletes.REFILL_OR_KEEP,
+      consent(LastResort.DELETES_RETURN)),
   SPEC_WOULD_LOSE_DATA(
       "SpecWouldLoseData",
       Category.BLOCKED,
@@ -289,7 +302,7 @@ public enum Reason implements ApiEnum {
       "check whether you still need the data on the PVC, and then choose one of the ways out",
       new LastResort("delete the PVC", "its old data is discarded"),
       new LastResort(
-          "allow its reuse with the annotation acko.io/reuse-pvcs", "deleted records can return")),
+          "allow its reuse with the annotation acko.io/reuse-pvcs", LastResort.DELETES_RETURN)),
   CHANGE_UNSCHEDULABLE(
       "ChangeUnschedulable",
       Category.BLOCKED,
@@ -337,8 +350,7 @@ public enum Reason implements ApiEnum {
       Category.BLOCKED,
       "the operator has never observed the complete cluster, so it does not know whether Aerospike nodes were lost earlier",
       "bring all Aerospike nodes up once",
-      new LastResort(
-          "delete the failed pod manually", "the pod may hold the last replica of some records")),
+      new LastResort("delete the failed pod manually", LastResort.DELETES_UNKNOWN_POD)),
   REJECTED_BY_AEROSPIKE(FailureReason.REJECTED_BY_AEROSPIKE, Category.POD),
   OOM_KILLED(FailureReason.OOM_KILLED, Category.POD),
   IMAGE_PULL_FAILED(FailureReason.IMAGE_PULL_FAILED, Category.POD),
@@ -444,7 +456,9 @@ public enum Reason implements ApiEnum {
       "StatefulSetNotRestored",
       Category.POD,
       "a StatefulSet was deleted or scaled down, and the operator does not restore it because the cluster is paused",
-      "set spec.paused to false, and the operator restores the pods with their PVCs; that also applies any edit of the spec made during the pause"),
+      "set spec.paused to false, and the operator restores the pods with their PVCs"
+          + LastResort.ALTHOUGH_DELETES_RETURN
+          + "; that also applies any edit of the spec made during the pause"),
   POD_NOT_CREATED(FailureReason.POD_NOT_CREATED, Category.POD),
   NO_IPV4_ADDRESS(FailureReason.NO_IPV4_ADDRESS, Category.POD),
   POD_NOT_STARTED(FailureReason.POD_NOT_STARTED, Category.POD),
@@ -457,7 +471,9 @@ public enum Reason implements ApiEnum {
       "StatefulSetScaledDown",
       Category.OTHER,
       "something other than the operator has scaled a StatefulSet down; this is reported until its pods are back",
-      "stop the autoscaler, downscaler or GitOps tool that scales the StatefulSet down; to stop the cluster, set spec.lifecycle.hibernated to true"),
+      "stop the autoscaler, downscaler or GitOps tool that scales the StatefulSet down; to stop the cluster, set spec.lifecycle.hibernated to true"
+          + LastResort.ALTHOUGH_DELETES_RETURN
+          + " when it resumes"),
   MEMBER_UNREACHABLE(
       "MemberUnreachable",
       Category.MEMBER,
@@ -557,7 +573,7 @@ public enum Reason implements ApiEnum {
           .or(
               new LastResort(
                   "if the Aerospike namespace is a cache, list it in spec.lifecycle.cacheNamespaces",
-                  "the operator no longer protects its records in any change or drain"))),
+                  LastResort.UNPROTECTS_CACHE))),
   DEVICE_READ_ERRORS(
       "DeviceReadErrors",
       Category.SERVICE,
@@ -627,12 +643,14 @@ public enum Reason implements ApiEnum {
       "BackupUnconfirmed",
       Category.OTHER,
       "the newest backup may lack records that an earlier one has, so retention deletes nothing",
-      "restore the missing records, and take a new backup",
+      "restore the missing records"
+          + LastResort.ALTHOUGH_DELETES_RETURN
+          + "; then take a new backup",
       new LastResort(
           "if the data is right, confirm the backup",
           "retention can then delete the earlier backups"),
       new LastResort(
-          "list a cache in spec.lifecycle.cacheNamespaces", "its records are no longer protected")),
+          "list a cache in spec.lifecycle.cacheNamespaces", LastResort.UNPROTECTS_CACHE)),
   BACKUP_FAILED(
       "BackupFailed",
       Category.OTHER,
@@ -714,10 +732,7 @@ public enum Reason implements ApiEnum {
       Category.WAITING,
       "the pod already matches the spec, so a replacement would be identical",
       Advice.of("correct the spec")
-          .or(
-              new LastResort(
-                  "delete the pod manually",
-                  "this loses the records that only this pod holds outside a PVC, or in a data file that the spec no longer uses"))),
+          .or(new LastResort("delete the pod manually", LastResort.DELETES_POD))),
   POD_HEALTHY(
       "PodHealthy",
       Category.WAITING,
@@ -745,9 +760,7 @@ public enum Reason implements ApiEnum {
       new LastResort(
           "continue without a failed pod by raising spec.rackConfig.maxIgnorablePods",
           LastResort.LOSES_ONLY_COPIES),
-      new LastResort(
-          "if a server hangs, delete its pod",
-          "this loses the records that only this pod holds outside a PVC, or in a data file that the spec no longer uses")),
+      new LastResort("if a server hangs, delete its pod", LastResort.DELETES_POD)),
   POD_TERMINATING(
       "PodTerminating",
       Category.WAITING,
@@ -874,9 +887,7 @@ public enum Reason implements ApiEnum {
       Category.WAITING,
       "the replication factor is changing, and its value on a running Aerospike node is unknown",
       "repair the Aerospike node named in the message",
-      new LastResort(
-          "if a server hangs, delete its pod",
-          "this loses the records that only this pod holds outside a PVC, or in a data file that the spec no longer uses")),
+      new LastResort("if a server hangs, delete its pod", LastResort.DELETES_POD)),
   RUNTIME_CONFIG_UNKNOWN(
       "RuntimeConfigUnknown",
       Category.WAITING,

@@ -30,6 +30,7 @@ class DataLossOverrideTest {
         Loss.EVICTED_RECORDS,
         Loss.UNREPLICATED_WRITES,
         Loss.CRASH_DURING_REFILL,
+        Loss.DELETES,
         Loss.STOPPED_WRITES,
         TWO_PODS);
   }

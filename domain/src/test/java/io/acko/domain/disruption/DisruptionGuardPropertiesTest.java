@@ -219,6 +219,7 @@ class DisruptionGuardPropertiesTest {
             SafetyCheck.ISOLATED_NODE_EMPTY,
             SafetyCheck.ENOUGH_NODES,
             SafetyCheck.OTHERS_HOLD_RECORDS,
+            SafetyCheck.DELETES_KEPT,
             SafetyCheck.HOLD_PREPARED);
   }
 

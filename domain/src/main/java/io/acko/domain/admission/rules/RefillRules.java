@@ -3,6 +3,7 @@ package io.acko.domain.admission.rules;
 import static io.acko.domain.admission.rules.FieldCheck.ifNotOneOf;
 
 import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.DeletedRecords;
@@ -19,7 +20,8 @@ import java.util.stream.Stream;
  */
 final class RefillRules {
   private static final String FIELD = "spec.lifecycle.onPlannedRestart";
-  private static final String OR_KEEP = ", or restart without a refill";
+  private static final String OR_KEEP =
+      ", or restart without a refill" + LastResort.ALTHOUGH_DELETES_RETURN;
 
   static final List<ValidationRule> ALL =
       Stream.of(

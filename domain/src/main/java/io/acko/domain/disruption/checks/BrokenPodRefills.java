@@ -51,7 +51,7 @@ public final class BrokenPodRefills {
                     "to give up the records of "
                         + pod.name()
                         + ", delete its PVCs and the pod and restore a backup",
-                    LastResort.LOSES_ONLY_COPIES)));
+                    LastResort.LOSES_ONLY_COPIES + ", and " + LastResort.DELETES_RETURN)));
       }
     }
     // Replacing the pod also empties its emptyDir volumes.

@@ -66,7 +66,7 @@ public final class CapacityChecks {
             && checkCapacity(context, forecast).isEmpty())) {
       return List.of(Obstacle.of(RECOUNTING));
     }
-    return List.of();
+    return ReturningDeletes.checkRoomKnown(context);
   }
 
   /**
@@ -212,7 +212,7 @@ public final class CapacityChecks {
    * blocks and counting records. The time starts again after every change of the members or of a
    * replication factor.
    */
-  private static boolean isRecounting(SafetyContext context) {
+  static boolean isRecounting(SafetyContext context) {
     long nsupSeconds =
         context.nodes().stream()
             .flatMap(node -> node.namespaces().known().stream())

@@ -37,7 +37,7 @@ public final class EvictionChecks {
   private static final LastResort BY_CONSENT =
       new LastResort(
           "a consent allows one eviction of a pod. To allow all pod evictions for an Aerospike namespace that is a cache, list it in spec.lifecycle.cacheNamespaces",
-          "the operator no longer protects its records in any change or drain");
+          LastResort.UNPROTECTS_CACHE);
 
   /** The checks that still block when the user accepts data loss. */
   private static final Set<SafetyCheck> WITHOUT_CONSENT =

@@ -1,6 +1,7 @@
 package io.acko.domain.disruption.checks;
 
 import static io.acko.domain.disruption.checks.SafetyCheck.DATA_PERSISTED;
+import static io.acko.domain.disruption.checks.SafetyCheck.DELETES_KEPT;
 import static io.acko.domain.disruption.checks.SafetyCheck.ENOUGH_CAPACITY;
 import static io.acko.domain.disruption.checks.SafetyCheck.ENOUGH_NODES;
 import static io.acko.domain.disruption.checks.SafetyCheck.GENERATION_OBSERVED;
@@ -73,7 +74,7 @@ import java.util.Set;
  *       STABLE, NO_OTHER_DISRUPTION
  *   <li>{@link #currentCopySurvives}: REPLICA_AVAILABLE, REPLICAS_COMPLETE, REPLICAS_COUNTED,
  *       NO_RECORDS_EVICTED
- *   <li>{@link #noStaleCopyWins}: none
+ *   <li>{@link #noStaleCopyWins}: DELETES_KEPT
  *   <li>{@link #oneCluster}: NODE_IDS_UNIQUE, SIZE, INTEGRITY, MEMBERSHIP, SAME_CLUSTER_KEY,
  *       NAMESPACES_AGREE, REPLICATION_FACTOR_UNCHANGED
  *   <li>{@link #serviceRemains}: NO_STOP_WRITES, UPDATED_PODS_READY, MINIMUM_LOWERED,
@@ -190,10 +191,13 @@ final class Invariants {
     }
   }
 
-  /** Old data does not override newer data, and a volume has one writer. */
+  /** Old data does not override newer data or a delete, and a volume has one writer. */
   private void noStaleCopyWins() {
     if (effect.stops() == Stops.LOST_POD) {
       require(LOST_SERVER_GONE, VOLUMES_EXCLUSIVE);
+    }
+    if (effect.returns() == Returns.AS_SPECIFIED && !effect.repairs()) {
+      require(DELETES_KEPT);
     }
   }
 

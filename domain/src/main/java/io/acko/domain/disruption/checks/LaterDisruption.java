@@ -31,7 +31,8 @@ public final class LaterDisruption {
           SafetyCheck.NO_RECORDS_EVICTED,
           SafetyCheck.DATA_PERSISTED,
           SafetyCheck.METADATA_PERSISTED,
-          SafetyCheck.ENOUGH_CAPACITY);
+          SafetyCheck.ENOUGH_CAPACITY,
+          SafetyCheck.DELETES_KEPT);
 
   private final SafetyContext context;
   private final Optional<ClusterCapacity> capacity;
@@ -81,7 +82,23 @@ public final class LaterDisruption {
         .toList();
   }
 
+  /** Returns the namespaces whose deleted records return for lack of room, without a wait. */
+  public List<String> acceptedReturnOfDeletes() {
+    ReturningDeletes deletes = new ReturningDeletes(context, capacity);
+    return mayGetUnknownRoom() || !deletes.awaitingChoice().isEmpty()
+        ? List.of()
+        : deletes.namespaces();
+  }
+
+  /** Without the usage, only the operator's last decision is known, which new pods can change. */
+  private boolean mayGetUnknownRoom() {
+    return capacity.isEmpty() && context.spec().size() > context.members().size();
+  }
+
   private List<Obstacle> failures(SafetyCheck check) {
+    if (check == SafetyCheck.DELETES_KEPT) {
+      return mayGetUnknownRoom() ? List.of() : new ReturningDeletes(context, capacity).obstacles();
+    }
     if (check == SafetyCheck.NO_RECORDS_EVICTED) {
       return CapacityChecks.checkNoRecordsEvicted(context, assessments);
     }

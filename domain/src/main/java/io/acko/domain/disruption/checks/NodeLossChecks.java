@@ -48,7 +48,7 @@ public final class NodeLossChecks {
                 "the cluster has never been observed stable, so earlier node losses are unknown",
                 new LastResort(
                     "if a pod prevents the cluster from becoming stable, delete that pod manually",
-                    "the pod may hold the last replica of some records")));
+                    LastResort.DELETES_UNKNOWN_POD)));
   }
 
   /** Fails with this message if the targets would lose records without the user's consent. */

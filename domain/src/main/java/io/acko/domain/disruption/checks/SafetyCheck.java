@@ -163,6 +163,11 @@ public enum SafetyCheck {
    * annotation that pauses migrations while the target is away.
    */
   HOLD_PREPARED(Reason.HOLD_NOT_PREPARED, CapacityChecks::checkHoldPrepared),
+  /**
+   * No pod with known deletes keeps its storage for lack of room, unless the user has chosen a
+   * refill or accepts that deleted records return.
+   */
+  DELETES_KEPT(Reason.DELETED_RECORDS_WOULD_RETURN, new WithLastResorts(ReturningDeletes::check)),
   /** Record counts are known, so that they can be compared after the scale-down. */
   RECORDS_COUNTED(Reason.RECORD_COUNT_UNKNOWN, NamespaceHealthChecks::checkRecordCountsKnown),
   /** No bulk load leaves it unknown whether {@link #REPLICAS_COMPLETE} holds. */

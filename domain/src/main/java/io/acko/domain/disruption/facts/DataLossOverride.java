@@ -80,6 +80,9 @@ public record DataLossOverride(
     /** The servers reject writes because they are full. No stored record is lost. */
     public static final Loss STOPPED_WRITES = named("stop-writes", "the servers can reject writes");
 
+    /** A restarted pod keeps its storage, and so undoes deletes. No stored record is lost. */
+    public static final Loss DELETES = named("deletes", LastResort.DELETES_RETURN);
+
     private static final List<Loss> WITHOUT_PODS =
         List.of(
             RECORDS,
@@ -87,7 +90,8 @@ public record DataLossOverride(
             EVICTED_RECORDS,
             UNREPLICATED_WRITES,
             CRASH_DURING_REFILL,
-            STOPPED_WRITES);
+            STOPPED_WRITES,
+            DELETES);
 
     public Loss {
       suffixes = List.copyOf(suffixes);
@@ -241,6 +245,9 @@ public record DataLossOverride(
   }
 
   private static String outcome(Loss loss) {
+    if (loss.equals(Loss.DELETES)) {
+      return "that deletes are undone";
+    }
     return loss.equals(Loss.STOPPED_WRITES) ? "that writes stop" : DATA_LOSS;
   }
 

@@ -80,8 +80,12 @@ public final class MigrationHold {
    * @param didFit the last answer, which small changes of the usage do not change
    */
   public static Optional<Boolean> copyFits(SafetyContext context, boolean didFit) {
-    return measureIfSettled(context)
-        .map(cluster -> copyFits(cluster.grownBy(didFit ? GROWTH_TO_BEGIN : GROWTH_TO_KEEP)));
+    return measureIfSettled(context).map(cluster -> copyFits(cluster, didFit));
+  }
+
+  /** Like {@link #copyFits(SafetyContext, boolean)}, for a stable cluster with this capacity. */
+  static boolean copyFits(ClusterCapacity cluster, boolean didFit) {
+    return copyFits(cluster.grownBy(didFit ? GROWTH_TO_BEGIN : GROWTH_TO_KEEP));
   }
 
   private static boolean copyFits(ClusterCapacity cluster) {

@@ -64,6 +64,18 @@ public record SuccessorStorage(SafetyContext context, String pod) {
         .or(this::lossOfPvc);
   }
 
+  /**
+   * Returns whether the successor of a restarted pod reads the pod's files, unless its records are
+   * surplus. This includes files on a {@code hostPath}, on which {@link #loss} does not rely.
+   */
+  public boolean loadsOldFiles(String namespace) {
+    return NamespaceStorage.named(present().orElseGet(this::applied), namespace)
+            .filter(old -> old.canRestoreDeletedRecords() && lossByEdit(old).isEmpty())
+            .isPresent()
+        && LocalPvcs.release(context.observed(), List.of(pod)).isEmpty()
+        && lossOfPvc().isEmpty();
+  }
+
   private Optional<String> lossByConfiguration(String namespace) {
     Optional<List<NamespaceStorage>> present = present();
     if (present.isEmpty()) {

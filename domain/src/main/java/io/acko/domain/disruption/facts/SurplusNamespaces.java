@@ -3,9 +3,12 @@ package io.acko.domain.disruption.facts;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.info.CommitLevel;
 import io.acko.domain.aerospike.info.RunningConfig;
+import io.acko.domain.capacity.ClusterCapacity;
 import io.acko.domain.disruption.records.NamespaceReports;
 import io.acko.domain.observation.CapacitySetting;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.LifecycleSettings;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.topology.SurplusRecords;
@@ -43,6 +46,42 @@ public final class SurplusNamespaces {
     return candidates.stream().filter(name -> !withRoom.contains(name)).toList();
   }
 
+  /** Like {@link #withoutRoom(SafetyContext)}, for the capacity after a change. */
+  public static List<String> withoutRoom(SafetyContext context, ClusterCapacity predicted) {
+    List<String> before = SurplusRecords.allowed(context.observed());
+    boolean fits = MigrationHold.copyFits(predicted, !before.isEmpty());
+    int pods = predicted.layout().nodes().size();
+    return candidates(context).stream()
+        .filter(
+            name -> !fits || reachesEvictionThreshold(context, name, before.contains(name), pods))
+        .toList();
+  }
+
+  /**
+   * Returns why the spec lets no pod start empty in a stored namespace, however much room there is;
+   * empty if it has no such setting. {@code Keep} and caches are not considered.
+   */
+  public static Optional<String> obstacle(SafetyContext context, String namespace) {
+    Map<String, Integer> factors = ReplicationFactors.of(context.spec()).byNamespace();
+    if (factors.getOrDefault(namespace, 1) >= context.spec().size()) {
+      return Optional.of("the cluster has no more pods than replicas");
+    }
+    if (overridesCommitLevel(context.spec(), context.observed().names(), namespace)) {
+      return Optional.of(CommitLevel.SETTING + " is not " + CommitLevel.ALL);
+    }
+    // The records of a namespace with one replica are unavailable for as long as the pod waits.
+    return keepingDeletes(context).stream()
+        .filter(name -> factors.getOrDefault(name, 1) == 1)
+        .findFirst()
+        .map(name -> "namespace " + name + " has only one replica");
+  }
+
+  /** Returns whether the spec lets a server acknowledge a write before it has all its replicas. */
+  public static boolean overridesCommitLevel(
+      ClusterSpec spec, ObjectNames names, String namespace) {
+    return !specifiedCommitLevels(spec, names, namespace).allMatch(CommitLevel.ALL::equals);
+  }
+
   /**
    * Returns the namespaces whose servers must give each write all its replicas before they
    * acknowledge it. A client can otherwise ask for an earlier acknowledgement. Only one pod would
@@ -50,7 +89,11 @@ public final class SurplusNamespaces {
    */
   public static List<String> committingAll(SafetyContext context) {
     return keepingDeletes(context).stream()
-        .filter(name -> specifiedCommitLevels(context, name).findAny().isEmpty())
+        .filter(
+            name ->
+                specifiedCommitLevels(context.spec(), context.observed().names(), name)
+                    .findAny()
+                    .isEmpty())
         .toList();
   }
 
@@ -65,21 +108,16 @@ public final class SurplusNamespaces {
             name ->
                 fits.isEmpty()
                     ? before.contains(name)
-                    : fits.get() && !reachesEvictionThreshold(context, name, before.contains(name)))
+                    : fits.get()
+                        && !reachesEvictionThreshold(
+                            context, name, before.contains(name), context.members().size()))
         .toList();
   }
 
   /** Returns the namespaces in which the spec lets a pod start empty. */
   private static List<String> candidates(SafetyContext context) {
-    List<String> stored = keepingDeletes(context);
-    Map<String, Integer> factors = ReplicationFactors.of(context.spec()).byNamespace();
-    // The records of a namespace with one replica are unavailable for as long as the pod waits.
-    if (stored.stream().anyMatch(name -> factors.getOrDefault(name, 1) == 1)) {
-      return List.of();
-    }
-    return stored.stream()
-        .filter(name -> factors.getOrDefault(name, 1) < context.spec().size())
-        .filter(name -> specifiedCommitLevels(context, name).allMatch(CommitLevel.ALL::equals))
+    return keepingDeletes(context).stream()
+        .filter(name -> obstacle(context, name).isEmpty())
         .toList();
   }
 
@@ -99,9 +137,10 @@ public final class SurplusNamespaces {
         .toList();
   }
 
-  private static Stream<String> specifiedCommitLevels(SafetyContext context, String namespace) {
-    return ServerConfig.ofRacks(context.spec())
-        .flatMap(config -> config.namespaces(context.observed().names(), context.spec()).stream())
+  private static Stream<String> specifiedCommitLevels(
+      ClusterSpec spec, ObjectNames names, String namespace) {
+    return ServerConfig.ofRacks(spec)
+        .flatMap(config -> config.namespaces(names, spec).stream())
         .filter(section -> section.labelText().equals(namespace))
         .flatMap(section -> section.entries(CommitLevel.SETTING).stream())
         .flatMap(value -> value.tokens().stream());
@@ -124,7 +163,7 @@ public final class SurplusNamespaces {
    * vain.
    */
   private static boolean reachesEvictionThreshold(
-      SafetyContext context, String namespace, boolean wasAllowed) {
+      SafetyContext context, String namespace, boolean wasAllowed, int pods) {
     NamespaceReports reports = new NamespaceReports(context.observed(), namespace);
     List<String> members = context.members();
     int used =
@@ -133,8 +172,7 @@ public final class SurplusNamespaces {
             .mapToInt(one -> one.storage().usedPercent().known().orElse(0))
             .max()
             .orElse(0);
-    double withCopies =
-        (used + (wasAllowed ? 1.0 : 2.0)) * members.size() / Math.max(1, members.size() - 1);
+    double withCopies = (used + (wasAllowed ? 1.0 : 2.0)) * members.size() / Math.max(1, pods - 1);
     return ServerConfig.ofRacks(context.spec())
         .flatMap(
             config ->

@@ -43,6 +43,7 @@ public record SchedulingRoomSurvey(SchedulingRoom room, Instant time, long gener
       Set.of(
           Reason.INSUFFICIENT_CAPACITY,
           Reason.CAPACITY_THRESHOLD,
+          Reason.DELETED_RECORDS_WOULD_RETURN,
           Reason.SPEC_WOULD_LOSE_DATA,
           Reason.MIGRATIONS_HELD_TOO_LONG);
 

@@ -90,7 +90,7 @@ final class DeletedPvcProblems {
           .or(
               new LastResort(
                   "after the backup, delete the pod " + pvc.pod() + " and restore the backup",
-                  "the writes since the backup are lost"));
+                  "the writes since the backup are lost, and " + LastResort.DELETES_RETURN));
     }
     // Clearing the UID in claimRef reserves the volume for the next PVC of the same name.
     String patch =
@@ -102,6 +102,7 @@ final class DeletedPvcProblems {
                 "after that patch, delete the pod",
                 "kubectl delete pod %s -n %s"
                     .formatted(pvc.pod(), observed.resource().key().namespace()),
-                "the pod's records are unavailable while it restarts, and lost if the patch was not applied"));
+                "the pod's records are unavailable while it restarts, and lost if the patch was not applied; "
+                    + LastResort.DELETES_RETURN));
   }
 }

@@ -35,7 +35,7 @@ final class FeatureProblems {
   private static final LastResort FOR_A_CACHE =
       new LastResort(
           "if the Aerospike namespace is a cache, add it to spec.lifecycle.cacheNamespaces and take a new backup",
-          "the operator no longer protects the records of that namespace");
+          LastResort.UNPROTECTS_CACHE);
 
   private FeatureProblems() {}
 

@@ -192,7 +192,7 @@ record IncompleteClusterProblem(Problem problem, List<String> awaited) {
                         + " -n "
                         + key.namespace()
                         + " --type=merge -p '{\"spec\":{\"aerospikeConfig\":{\"service\":{\"min-cluster-size\":1}}}}'",
-                    "the records of the missing pods read as absent or outdated, and an update of such a record loses data. The protection stays off until you remove the setting")));
+                    LastResort.SERVES_INCOMPLETE)));
     return new IncompleteClusterProblem(problem, awaited);
   }
 }

@@ -2,13 +2,16 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.disruption.facts.RestartDowntime;
 import io.acko.domain.disruption.tracking.DisruptionProgress;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ClusterEvent.Severity;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.storage.DeletedRecords;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
+import io.acko.domain.status.DeleteHistory;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.DisruptionType;
@@ -61,18 +64,28 @@ public final class RolloutEvents {
     ClusterStatus before = observed.status();
     List<ClusterEvent> events = new ArrayList<>(RefillEvents.skipped(observed, after));
     restartOnlyIn(after, before)
-        .map(_ -> DeletedRecords.reported(observed, after.operatorState().operation()))
+        .map(_ -> withReturningDeletes(observed, after))
         .filter(namespaces -> !namespaces.isEmpty())
         .map(
             namespaces ->
-                "This restart can bring back deleted, truncated or evicted records of namespace %s. To prevent that in later restarts, %s"
-                    .formatted(String.join(", ", namespaces), DeletedRecords.REMEDY))
+                "Namespace %s has had deletes or truncations, and its pods cannot start empty in this restart, so %s. For what a pod needs to start empty, run acko explain DeletedRecordsMayReturn"
+                    .formatted(String.join(", ", namespaces), LastResort.DELETES_RETURN))
         .map(
             text ->
                 EventFactory.transition(Severity.WARNING, "DeletedRecordsMayReturn", text, before))
         .ifPresent(events::add);
     undoneScaleDown(observed, after).map(RolloutEvents::rolledBack).ifPresent(events::add);
     return events;
+  }
+
+  private static List<String> withReturningDeletes(ObservedCluster observed, ClusterStatus after) {
+    ClusterSpec applied = observed.resource().appliedSpec().orElse(observed.spec());
+    DeleteHistory history = after.operatorState().disruption().deletes();
+    return DeletedRecords.inOldFiles(
+            applied, observed.spec(), observed.names(), after.operatorState().operation())
+        .stream()
+        .filter(name -> DeletedRecords.wouldReturn(observed, history, name))
+        .toList();
   }
 
   /** Returns the other events for the transition between two statuses. */

@@ -8,6 +8,7 @@ import io.acko.domain.capacity.Layout;
 import io.acko.domain.capacity.TighterLimits;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.failure.Advice;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.SchedulingConstraints;
@@ -23,9 +24,11 @@ import io.acko.domain.observation.ServiceState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.storage.DeletedRecords;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.Category;
+import io.acko.domain.status.DeleteHistory;
 import io.acko.domain.status.NamespaceStatus;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
@@ -399,7 +402,7 @@ final class RoomAdvice {
                   patch.set(patch.spec(), "lifecycle", JsonObject.of("onPlannedRestart", refill)));
     }
 
-    String end = returnsRecords(headroom) ? againstReturningRecords() : "";
+    String end = returnsRecords(headroom) ? againstReturningRecords() : aboutDeletes(headroom);
     if (patched.isEmpty()) {
       return Advice.of(start + sizes.text() + end);
     }
@@ -417,11 +420,15 @@ final class RoomAdvice {
     boolean returnsRecords = returnsRecords(headroom);
     if (podsCanShareNodes()) {
       return Advice.of(
-          settings.filter(_ -> !returnsRecords).map(other -> other + ", or ").orElse("") + edit,
+          settings
+                  .filter(_ -> !returnsRecords)
+                  .map(other -> other + aboutDeletes(headroom) + ", or ")
+                  .orElse("")
+              + edit,
           resize(size));
     }
 
-    String sideEffect = returnsRecords ? againstReturningRecords() : "";
+    String sideEffect = returnsRecords ? againstReturningRecords() : aboutDeletes(headroom);
     String action =
         settings
             .map(
@@ -438,6 +445,23 @@ final class RoomAdvice {
     return headroom.needsRestart()
         && headroom.namespaces().stream()
             .anyMatch(name -> ReturnedRecords.in(observed, name).isPresent());
+  }
+
+  /** Returns a warning if the restarts for larger sizes would undo known deletes. */
+  private String aboutDeletes(Headroom headroom) {
+    DeleteHistory history = observed.storedState().disruption().deletes();
+    boolean undoesDeletes =
+        headroom.needsRestart()
+            && !observed.spec().lifecycle().refillsOnRestart()
+            && headroom.namespaces().stream()
+                .anyMatch(name -> DeletedRecords.wouldReturn(observed, history, name));
+    if (!undoesDeletes) {
+      return "";
+    }
+    return LastResort.ALTHOUGH_DELETES_RETURN
+        + (canTurnOnRefill()
+            ? " unless you also set spec.lifecycle.onPlannedRestart to Refill"
+            : "");
   }
 
   private boolean canTurnOnRefill() {

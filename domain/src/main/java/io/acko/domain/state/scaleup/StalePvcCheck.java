@@ -106,7 +106,7 @@ public final class StalePvcCheck {
                 new LastResort("delete " + named(pvc.ref()), "its old data is discarded"),
                 new LastResort(
                     "to reuse the PVC, add " + pod + " to the annotation " + ANNOTATION,
-                    "deleted records can return")))
+                    LastResort.DELETES_RETURN)))
         : Optional.empty();
   }
 
@@ -141,8 +141,7 @@ public final class StalePvcCheck {
                 + volume.wipe().text()
                 + ") because its StatefulSet was created without volume initialization",
             new LastResort("delete the PVC", "its old data is discarded"),
-            new LastResort(
-                "set wipeMethod to none to reuse its data", "deleted records can return"));
+            new LastResort("set wipeMethod to none to reuse its data", LastResort.DELETES_RETURN));
   }
 
   /** Returns whether the PVC is stale, has a wipe method, and is not yet marked for wiping. */

@@ -623,7 +623,7 @@ public final class PendingPods {
     return new LastResort(
         "if " + pod + " stays unready, delete it to unblock the change",
         "kubectl delete pod " + pod + " -n " + observed.resource().key().namespace(),
-        "this loses the records that only this pod holds outside a PVC, or in a data file that the spec no longer uses");
+        LastResort.DELETES_POD);
   }
 
   /** Returns the last resort for a pod that cannot be scheduled. */

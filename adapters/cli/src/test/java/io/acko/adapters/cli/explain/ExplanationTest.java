@@ -182,6 +182,11 @@ class ExplanationTest {
     "Circuit Breaker, acko force-reconcile",
     "CrashLoopBackOff, kubectl logs",
     "ErrImagePull, ImagePullFailed",
+    "DeletedRecordsMayReturn, more pods than replicas",
+    "RefillAuthorized, empty its",
+    "RefillCompleted, returned empty",
+    "RefillAbandoned, kept its storage",
+    "surplus, starts empty",
     "nsup-period, remove expired records",
     "replication-factor, how many copies"
   })

@@ -34,6 +34,7 @@ public final class DataLossApprovals implements StoreChange.Listener {
   private final ObjectKey key;
   private List<String> accepted = List.of();
   private Predicate<StoredObject> applies = _ -> false;
+  private boolean acceptsReturnOfDeletes;
 
   public DataLossApprovals(SimulationEngine engine, ObjectStore store, ClusterKey cluster) {
     this.engine = engine;
@@ -50,6 +51,12 @@ public final class DataLossApprovals implements StoreChange.Listener {
   /** Accepts the loss of these namespaces each time that the operator asks. */
   void allowEveryChange(List<String> allowed) {
     allow(allowed, _ -> true);
+  }
+
+  /** From now on, also accepts that deleted records return, each time that the operator asks. */
+  void allowReturnOfDeletes() {
+    acceptsReturnOfDeletes = true;
+    scheduleAnswer();
   }
 
   private void allow(List<String> allowed, Predicate<StoredObject> when) {
@@ -73,7 +80,9 @@ public final class DataLossApprovals implements StoreChange.Listener {
 
   /** Returns the value that the status asks for, if the user agrees and has not set it yet. */
   private Optional<String> requested() {
-    return store.get(key).filter(applies).stream()
+    Optional<StoredObject> stored = store.get(key);
+    boolean isCovered = stored.filter(applies).isPresent();
+    return stored.filter(_ -> isCovered || acceptsReturnOfDeletes).stream()
         .filter(cluster -> cluster.clusterStatus().observedGeneration() == cluster.generation())
         .flatMap(
             cluster ->
@@ -89,8 +98,16 @@ public final class DataLossApprovals implements StoreChange.Listener {
                             !cluster
                                 .annotation(DataLossOverride.ANNOTATION)
                                 .equals(Optional.of(value))))
-        .filter(value -> DataLossOverride.intends(accepted, DataLossOverride.entriesIn(value)))
+        .filter(value -> agreesTo(value, isCovered ? accepted : List.of()))
         .findFirst();
+  }
+
+  private boolean agreesTo(String value, List<String> intended) {
+    return DataLossOverride.intends(
+        intended,
+        DataLossOverride.entriesIn(value).stream()
+            .filter(entry -> !(acceptsReturnOfDeletes && entry.endsWith(":deletes")))
+            .toList());
   }
 
   private void annotate(String value) {

@@ -318,6 +318,8 @@ final class MistakeWorkload {
     boolean asksForConsent =
         status.problems().stream()
             .filter(one -> one.reason() != Reason.EVICTION_WOULD_LOSE_DATA)
+            // The user gives this consent, so the change goes on.
+            .filter(one -> one.reason() != Reason.DELETED_RECORDS_WOULD_RETURN)
             .anyMatch(one -> ProblemText.withoutAction(one).contains(DataLossOverride.ANNOTATION));
     boolean isInvalid =
         status.breaker().state() instanceof BreakerOpenState open

@@ -85,6 +85,11 @@ public final class SimulatedUser {
     acceptsLossOfOnlyReplica = accepts;
   }
 
+  /** Makes the user consent whenever a restart waits because deleted records would return. */
+  void acceptReturnOfDeletes() {
+    approvals.allowReturnOfDeletes();
+  }
+
   /** Accepts data loss in these namespaces for the current change only. */
   public void allowDataLoss(List<String> namespaces) {
     approvals.allowCurrentChange(namespaces);

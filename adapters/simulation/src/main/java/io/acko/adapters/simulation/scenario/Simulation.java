@@ -108,6 +108,7 @@ public final class Simulation implements OperatorListener {
   }
 
   private SimulationResult runScenario() {
+    env.user().acceptReturnOfDeletes();
     if (scenario.profile() == Profile.BACKUPS) {
       // Restores bring old records back, and a schedule is never idle, so the phases do not apply.
       new BackupWorkload(env, scenario.injectedBug(), oracles.violations()).run();

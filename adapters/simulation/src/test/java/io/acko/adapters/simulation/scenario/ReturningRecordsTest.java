@@ -83,7 +83,8 @@ class ReturningRecordsTest {
   }
 
   @Test
-  void upgradeFinishesByItselfIfTheOperatorRepeatsTheTruncation() {
+  void acceptedUpgradeFinishesByItselfIfTheOperatorRepeatsTheTruncation() {
+    env.user().acceptReturnOfDeletes();
     start();
     write("kept", 33);
     write("old", 22);

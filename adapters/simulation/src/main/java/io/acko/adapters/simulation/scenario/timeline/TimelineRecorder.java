@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.scenario.timeline;
 
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
@@ -11,6 +12,7 @@ import io.acko.adapters.simulation.scenario.SimulationEnvironment;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Actor;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.state.topology.SurplusRecords;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +31,10 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
   private final TreeMap<String, List<PodInterval>> past = new TreeMap<>();
   private final List<ClusterSample> levels = new ArrayList<>();
   private final List<StatusSample> statuses = new ArrayList<>();
+
+  /** The server of each pod at the last sample. */
+  private final TreeMap<String, Server> sampled = new TreeMap<>();
+
   private Duration begin = Duration.ZERO;
   private long callsBefore;
 
@@ -173,11 +179,31 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
     }
   }
 
-  private void sample() {
-    List<Server> servers =
-        env.user().pods().stream()
-            .flatMap(pod -> env.aerospike().server(pod.key()).stream())
+  /** Adds an entry if the pod has a new server that has started without its surplus records. */
+  private void noteEmptyStart(String pod, Server server) {
+    if (server.equals(sampled.put(pod, server))) {
+      return;
+    }
+    List<String> emptied =
+        server.namespaces().stream()
+            .map(NodeNamespace::namespace)
+            .filter(name -> server.setting(name, "storage-engine." + SurplusRecords.MARKER) == 1)
             .toList();
+    if (!emptied.isEmpty()) {
+      recorder.add(
+          Actor.AEROSPIKE,
+          "pod %s starts empty in namespace %s, because the other pods hold every replica"
+              .formatted(pod, String.join(", ", emptied)));
+    }
+  }
+
+  private void sample() {
+    List<Server> servers = new ArrayList<>();
+    for (StoredObject pod : env.user().pods()) {
+      Optional<Server> server = env.aerospike().server(pod.key());
+      server.ifPresent(servers::add);
+      server.ifPresent(one -> noteEmptyStart(pod.key().name(), one));
+    }
     List<ClientLoad> loads = env.loads();
     int desired = env.user().cluster().flatMap(this::size).orElse(0);
     int serving = (int) servers.stream().filter(TimelineRecorder::serves).count();
