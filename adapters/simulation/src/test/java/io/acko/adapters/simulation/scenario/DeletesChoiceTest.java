@@ -1,12 +1,12 @@
 package io.acko.adapters.simulation.scenario;
 
-import io.acko.adapters.simulation.scenario.timeline.TimelineRecorder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.oracle.ProblemText;
+import io.acko.adapters.simulation.scenario.timeline.TimelineRecorder;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
@@ -36,7 +36,9 @@ class DeletesChoiceTest {
     cluster.patch("spec: {size: " + size + "}");
 
     assertRestarted(/* keepsDeletes= */ true, /* isReported= */ false);
-    assertThat(recorder.finish("upgrade", List.of()).timeline().entries()).filteredOn(entry -> entry.text().contains("starts empty")).hasSize(3);
+    assertThat(recorder.finish("upgrade", List.of()).timeline().entries())
+        .filteredOn(entry -> entry.text().contains("starts empty"))
+        .hasSize(3);
   }
 
   @Test
