@@ -6092,6 +6092,12 @@ spec:
                           namespaces:
                             additionalProperties:
                               properties:
+                                apartPods:
+                                  description: "Pods whose running servers are outside\
+                                    \ the cluster that serves."
+                                  items:
+                                    type: "string"
+                                  type: "array"
                                 counts:
                                   additionalProperties:
                                     format: "int64"
@@ -6357,6 +6363,7 @@ spec:
                               - "NodeGone"
                               - "NodeLost"
                               - "PodSpecChanged"
+                              - "ServerOutdated"
                               - "WarmRestart"
                               type: "string"
                             recordCounts:
@@ -7004,6 +7011,7 @@ spec:
                       - "NodeGone"
                       - "NodeLost"
                       - "PodSpecChanged"
+                      - "ServerOutdated"
                       - "WarmRestart"
                       type: "string"
                     lastRestartTime:

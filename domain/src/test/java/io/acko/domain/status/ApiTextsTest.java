@@ -65,7 +65,8 @@ class ApiTextsTest {
             "WarmRestart",
             "NodeBlocked",
             "NodeGone",
-            "NodeLost");
+            "NodeLost",
+            "ServerOutdated");
     assertThat(DynamicConfigRollout.Stage.values())
         .extracting(ApiEnum::text)
         .containsExactly("Applying", "Restoring", "Restored");
