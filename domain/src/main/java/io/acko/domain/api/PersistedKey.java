@@ -640,10 +640,10 @@ public enum PersistedKey {
   WITNESS(
       Kind.POD_FILE,
       ".acko-witness",
-      "the directory of a data file, or the directory smd for a raw device",
+      "the directory of a data file",
       Writer.SERVER_CONTAINER,
       "The suffix of a file that lists the other servers of the last stable cluster. The pod "
-          + "needs it to start empty. If the file is empty, the pod keeps its records."),
+          + "needs it to start empty. A raw device has it in the last 4 KiB of its header."),
   EMPTIED_DATA_FILE(
       Kind.POD_FILE,
       ".acko-emptied",

@@ -40,6 +40,11 @@ public final class SurplusScript {
   /** How much later than in the witness a process may seem to have started. Uptimes are rounded. */
   public static final Duration LATER_START = Duration.ofSeconds(3);
 
+  private static final String WITNESS_FUNCTIONS =
+      ShellScript.load(SurplusScript.class, "witness.sh")
+          .render(Map.of("WITNESS_SUFFIX", PersistedKey.WITNESS.key()))
+          .stripTrailing();
+
   // The kubelet rewrites "$$" and "$(NAME)" in a variable, so the script must contain neither.
   static final String TEXT =
       ShellScript.load(SurplusScript.class, "surplus.sh")
@@ -48,12 +53,12 @@ public final class SurplusScript {
                   Map.entry("INFO_FUNCTION", ShellScript.INFO_FUNCTION.stripTrailing()),
                   Map.entry("LOCK_FUNCTION", ShellScript.LOCK_FUNCTION),
                   Map.entry("ERASE_FUNCTIONS", ShellScript.ERASE_FUNCTIONS),
+                  Map.entry("WITNESS_FUNCTIONS", WITNESS_FUNCTIONS),
                   Map.entry("RESTART_WITNESS_KEY", StartupFiles.RESTART_WITNESS),
                   Map.entry("SCRIPT_VARIABLE", VARIABLE),
                   Map.entry("SERVICE_PORT_VARIABLE", MigrationAgent.PORT_VARIABLE),
                   Map.entry("ADMIN_PORT_VARIABLE", AdminPort.VARIABLE),
                   Map.entry("ALLOWED_KEY", StartupFiles.SURPLUS_NAMESPACES),
-                  Map.entry("WITNESS_SUFFIX", PersistedKey.WITNESS.key()),
                   Map.entry("EMPTIED_SUFFIX", PersistedKey.EMPTIED_DATA_FILE.key()),
                   Map.entry("WAITING_FILE", WAITING_FILE),
                   Map.entry("EMPTIED_FILE", EMPTIED_FILE),

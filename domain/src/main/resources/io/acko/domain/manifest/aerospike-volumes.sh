@@ -46,7 +46,8 @@ is_used() {
     [ "$found" = "$owner" ]
   else
     found=$(od -An -tx8 -N8 "$1" 2>/dev/null) || return 2
-    [ "$found" = " 4349747275730322" ]
+    # The second number is the beginning of the note of an interrupted erasure.
+    [[ $found == " 4349747275730322" || $found == " 6172652d6f6b6361" ]]
   fi
 }
 

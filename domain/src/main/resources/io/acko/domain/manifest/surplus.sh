@@ -3,7 +3,7 @@
 #
 # The proof has two parts:
 #   1. A witness. It says that the cluster was stable with this pod, and lists the process and the
-#      cluster_generation of each other member. The pod keeps it on a volume. For a planned
+#      cluster_generation of each other member. The pod keeps it with its data. For a planned
 #      restart, the operator provides one too.
 #   2. Now, each of those processes still runs and has seen exactly one change, the departure of
 #      this pod. Their migrations have ended, and the replication factor is in effect without it.
@@ -16,6 +16,7 @@
 __INFO_FUNCTION__
 __LOCK_FUNCTION__
 __ERASE_FUNCTIONS__
+__WITNESS_FUNCTIONS__
 # Without a leading zero, which would make it octal.
 number='(0|[1-9][0-9]{0,14})' formed='^[1-9A-F][0-9A-F]*$'
 read_timeout=4
@@ -85,32 +86,25 @@ ask() {
 
 # The data files or raw devices by namespace, with their shadows.
 declare -A files=()
-work_directory=/opt/aerospike
 read_files() {
   local name first second namespace=
   while read -r name first second _; do
     case $name in
-      work-directory) work_directory=$first ;;
       namespace) namespace=$first ;;
       # A log file has the same key, but opens a block.
       file | device) [[ ! $namespace || $second == '{' ]] || files[$namespace]+="$first $second " ;;
     esac
   done < /etc/aerospike/aerospike.conf
 }
-# each_namespace COMMAND: runs it with $namespace, $paths and $witness.
+# each_namespace COMMAND...: runs it with $namespace, its $paths and the $first of them.
 each_namespace() {
-  local namespace paths witness
+  local namespace paths first witness witness_key witness_size
   for namespace in "${!files[@]}"; do
-    paths=${files[$namespace]} witness=${files[$namespace]%% *}
-    # A raw device has no directory, but the system metadata is on a volume too.
-    if is_device "$witness"; then witness=$work_directory/smd/$namespace; fi
-    witness+=__WITNESS_SUFFIX__
+    paths=${files[$namespace]} first=${files[$namespace]%% *}
     "$@"
   done
 }
 
-# A witness has the line "POD KEY SIZE NAMESPACE=FACTOR...", and "HOST GENERATION UPTIME TIME" for
-# each other member. An empty one makes the pod keep its records, even in a planned restart.
 write_witness() {
   local member factor=${own##* "$namespace"=}
   factor=${factor%% *}
@@ -118,10 +112,9 @@ write_witness() {
   for member in "${factors[@]}"; do
     [[ $member == *" $namespace=$factor "* ]] || return 0
   done
-  printf '%s\n' "$POD_NAME $own_key $own_size $namespace=$factor" "${members[@]}" > "$witness.$0" &&
-    sync "$witness.$0" && mv "$witness.$0" "$witness"
+  printf -v witness '\n%s' "${members[@]}"
+  store_witness "$POD_NAME $own_key $own_size $namespace=$factor$witness"
 }
-revoke_witness() { true > "$witness" && sync "$witness"; } 2>/dev/null
 # Fails if another attempt may succeed. With a minimum of 1, this server could later serve alone,
 # and the others would not know that it has writes which they lack.
 record() {
@@ -139,15 +132,26 @@ record() {
     factors+=(" $replicated ")
   done < /configmap/aerospike.conf
   ((${#members[@]} == own_size - 1)) && each_namespace write_witness || return
-  if [[ -e __MISSED_WRITES_FILE__ ]]; then each_namespace revoke_witness; fi
+  if [[ -e __MISSED_WRITES_FILE__ ]]; then each_namespace store_witness revoked; fi
 }
-# forget_unless KEY
-forget_unless() {
-  local recorded=
-  [[ -s $witness ]] || return 0
-  read -r _ recorded _ < "$witness"
-  [[ $recorded == "$1" ]] || rm -f -- "$witness"
-} 2>/dev/null
+# leave_cluster OLD_KEY NEW_KEY: from now on, no witness of the old cluster is true.
+leave_cluster() {
+  load_witness
+  [[ $witness != revoked && $witness_key != "$2" && ${1:-$witness_size} ]] || return 0
+  store_witness "$POD_NAME ${1:-$witness_key}"
+}
+# Removes the witness while this server can acknowledge a write that no other server has.
+check_acknowledgements() {
+  info "namespace/$namespace" || return
+  if ((minimum >= 2)) && commits all; then
+    if [[ ${can_write_alone[$namespace]} ]]; then attempts=1; fi
+    can_write_alone[$namespace]=
+  elif [[ ! ${can_write_alone[$namespace]} ]]; then
+    can_write_alone[$namespace]=1
+    load_witness
+    if [[ $witness_size ]]; then store_witness ''; fi
+  fi
+}
 # A replica misses writes while it has no free block, or its write queue is 192 blocks above its limit
 # (replica_write.c). Nothing shows that later. This server may then have the only copy of those
 # writes, until it restarts with its files.
@@ -158,9 +162,9 @@ check_replica() {
   while [[ $value =~ write_q=([1-9][0-9]{0,8})(.*) ]]; do
     queued=$((queued + BASH_REMATCH[1])) value=${BASH_REMATCH[2]}
   done
-  ((available <= 1 || queued >= 128)) || return 0
+  ((available <= 1 || queued >= 128)) && [[ ! -e __MISSED_WRITES_FILE__ ]] || return 0
   true > __MISSED_WRITES_FILE__
-  each_namespace revoke_witness
+  each_namespace store_witness revoked
 }
 # guard HOST
 guard() {
@@ -184,21 +188,20 @@ guard_seeds() {
     guard "$host" 3>&- &
   done < /configmap/aerospike.conf
 }
-check_commit_level() { ! info "namespace/$namespace" || commits all || forget_unless none; }
 unmark() { for path in $paths; do rm -f -- "$path"__EMPTIED_SUFFIX__; done; }
 watch() {
-  local minimum seen='' now attempts=0
+  local minimum seen='' attempts=0
+  local -A can_write_alone=()
   connect 127.0.0.1 "${__ADMIN_PORT_VARIABLE__:-$__SERVICE_PORT_VARIABLE__}" || return
   # The server opens its port after it has written the headers of its files.
   each_namespace unmark
   while info get-config:context=service && get minimum min-cluster-size; do
     # A server without a cluster accepts no writes, so its witness stays true.
-    if ((minimum < 2)); then now=alone; elif read_key true; then now=$value; else now=$seen; fi
-    if [[ $now != "$seen" ]]; then
-      each_namespace forget_unless "$now"
-      seen=$now attempts=1
+    if read_key true && [[ $value != "$seen" ]]; then
+      each_namespace leave_cluster "$seen" "$value"
+      seen=$value attempts=1
     fi
-    each_namespace check_commit_level
+    each_namespace check_acknowledgements
     if ((attempts > 0)); then guard_seeds; fi
     if ((attempts > 0 && minimum >= 2)) && read_key false &&
       ((attempts++ < 10 || attempts % 30 == 0)) && (record); then
@@ -250,7 +253,7 @@ is_allowed() { grep -qsxF -- "$namespace" /configmap/__ALLOWED_KEY__; }
 await_proof() {
   local pod old_size factors factor members=() proofs=0 earlier='' since=$SECONDS was_silent='' total agreed
   why="the witness is damaged"
-  { read -r pod _ old_size factors && mapfile -t members; } 2>/dev/null < "$evidence" &&
+  { read -r pod _ old_size factors && mapfile -t members; } < <(printf '%s\n' "$witness") &&
     [[ $pod == "$POD_NAME" && $old_size == [3-9] ]] && ((${#members[@]} == old_size - 1)) || return
   why="the witness does not list this namespace"
   [[ " $factors " =~ " $namespace="([2-8])" " ]] && factor=${BASH_REMATCH[1]} || return
@@ -279,14 +282,12 @@ has_data() {
   if is_device "$1"; then read_device "$1" 0 && [[ $text ]]; else [[ -s $1 ]]; fi
 }
 lock_files() {
-  local text
   for path in "${used[@]}"; do
     why="cannot lock or write $path"
     [[ -w $path ]] || return
     if is_device "$path"; then
-      # The names of devices can change in a reboot. The header has the name of the namespace.
       why="$path belongs to another namespace"
-      read_device "$path" 12 && [[ $text == "$namespace" ]] || return
+      is_own_device "$path" || return
     else
       # The function prints a message if it continues without the lock.
       [[ -f $path ]] && lock_data_file "$path" > __WAITING_FILE__.lock &&
@@ -315,20 +316,18 @@ inspect_files() {
     if has_data "$path"; then used+=("$path"); fi
   done
 }
-# Sets $evidence to the witness that counts. The operator's comes first, because a reverted edit
-# returns to a file with an old witness. It is not for a second server of the pod.
+# Sets $witness to the one that counts. The pod's own is outdated if it has another key than the
+# operator's, as after a reverted edit.
 select_witness() {
-  local pod=
+  load_witness
   why="another server may have missed writes"
-  [[ ! -e $witness || -s $witness ]] || return
-  evidence=/configmap/__RESTART_WITNESS_KEY__
-  read -r pod _ 2>/dev/null < "$evidence"
-  [[ $pod == "$POD_NAME" && ! -e /etc/aerospike/aerospike.conf.used ]] && return
-  evidence=$witness why="no witness shows that the cluster was stable with this pod"
-  [[ -e $witness ]]
+  [[ $witness != revoked ]] || return
+  if [[ $offered_key && $offered_key != "$witness_key" ]]; then witness=$offered; return 0; fi
+  why="no witness shows that the cluster was stable with this pod"
+  [[ $witness_size ]]
 }
 decide() {
-  local why used=() evidence
+  local why used=()
   inspect_files
   if ((${#used[@]} == 0)); then
     echo "$namespace" >> __EMPTIED_FILE__
@@ -338,8 +337,14 @@ decide() {
   else
     say "namespace $namespace keeps its records: $why"
   fi
-  # The next server can get records that the members of the witness lack.
-  if [[ -e $witness ]]; then rm -f -- "$witness" && sync "${witness%/*}"; fi
+  # The next server can get records that the members of either witness lack.
+  store_witness "${offered_key:+$POD_NAME $offered_key}"
+}
+# Sets $offered and $offered_key if the operator has a witness for this pod.
+read_offer() {
+  IFS= read -r -d '' offered 2>/dev/null < /configmap/__RESTART_WITNESS_KEY__
+  offered=${offered%$'\n'} offered_key=
+  if [[ $offered =~ ^"$POD_NAME "([0-9A-F]+) ]]; then offered_key=${BASH_REMATCH[1]}; fi
 }
 
 if [[ $0 == describe ]]; then describe "$1"; exit; fi
@@ -349,7 +354,8 @@ case $0 in
   watch) while sleep 1; do watch; done ;;
   record) record ;;
   decide)
-    if [[ -e __MISSED_WRITES_FILE__ ]]; then each_namespace revoke_witness; fi
+    if [[ -e __MISSED_WRITES_FILE__ ]]; then each_namespace store_witness revoked; fi
+    read_offer
     each_namespace decide
     rm -f __MISSED_WRITES_FILE__ ;;
 esac

@@ -247,8 +247,7 @@ class SurplusScriptTest {
       nodes.getLast().set(state);
       awaitWitness(false);
     } finally {
-      watch.descendants().forEach(ProcessHandle::destroyForcibly);
-      watch.destroyForcibly().waitFor();
+      stop(watch);
     }
 
     nodes.getLast().set("data_avail_pct=80");
@@ -275,17 +274,31 @@ class SurplusScriptTest {
       nodes.getFirst().set(state);
       awaitWitness(false);
     } finally {
-      watch.descendants().forEach(ProcessHandle::destroyForcibly);
-      watch.destroyForcibly().waitFor();
+      stop(watch);
     }
 
-    assertThat(directory.resolve(WITNESS)).doesNotExist();
+    nodes.forEach(node -> node.set(WITHOUT_POD));
+
+    assertThat(decide()).isEqualTo("keeps");
   }
 
   private void awaitWitness(boolean exists) throws InterruptedException {
-    while ((directory.resolve(WITNESS).toFile().length() > 0) != exists) {
+    while (storedWitness().contains("127.0.0.3") != exists) {
       Thread.sleep(POLL_INTERVAL);
     }
+  }
+
+  private String storedWitness() {
+    try {
+      return Files.readString(directory.resolve(WITNESS));
+    } catch (IOException absent) {
+      return "";
+    }
+  }
+
+  private static void stop(Process watch) throws InterruptedException {
+    watch.descendants().forEach(ProcessHandle::destroyForcibly);
+    watch.destroyForcibly().waitFor();
   }
 
   @Test
@@ -324,24 +337,62 @@ class SurplusScriptTest {
 
   @ParameterizedTest
   @CsvSource({
-    "demo-0-1, other, cluster_generation=8, empty",
-    "demo-0-1, other, cluster_generation=9, keeps",
-    "demo-0-2, other, cluster_generation=8, keeps",
-    "demo-0-1, aerospike.conf.used, cluster_generation=8, keeps"
+    "demo-0-1, cluster_generation=8, empty",
+    "demo-0-1, cluster_generation=9, keeps",
+    "demo-0-2, cluster_generation=8, keeps"
   })
-  void witnessOfTheOperatorServesTheFirstServerOfItsPod(
-      String pod, String file, String state, String outcome) throws Exception {
+  void witnessOfTheOperatorServesItsPod(String pod, String state, String outcome) throws Exception {
     writeRestartWitness(pod);
-    write("etc/" + file, "");
     nodes.forEach(node -> node.set(WITHOUT_POD + ";min-cluster-size=1;" + state));
 
     assertThat(decide()).isEqualTo(outcome);
   }
 
   @Test
+  void witnessOfTheOperatorServesOnlyOneStart() throws Exception {
+    writeRestartWitness("demo-0-1");
+    write(WITNESS, "revoked\n");
+    nodes.forEach(node -> node.set(WITHOUT_POD));
+
+    assertThat(decide()).isEqualTo("keeps");
+    assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @Test
+  @Tag("full")
+  void witnessOfTheOperatorEndsWhenTheServerFormsAnotherCluster() throws Exception {
+    Process watch = start("watch");
+    try {
+      awaitWitness(true);
+      nodes.getFirst().set("min-cluster-size=1;cluster_key=C0;cluster_size=1");
+      while (!storedWitness().equals("demo-0-1 A0\n")) {
+        Thread.sleep(POLL_INTERVAL);
+      }
+    } finally {
+      stop(watch);
+    }
+    writeRestartWitness("demo-0-1");
+    nodes.forEach(node -> node.set(WITHOUT_POD));
+
+    assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @Test
+  void ownWitnessCountsIfTheOperatorsClockDiffers() throws Exception {
+    leave();
+    writeRestartWitness("demo-0-1");
+    String offered = Files.readString(directory.resolve(StartupFiles.RESTART_WITNESS));
+    write(StartupFiles.RESTART_WITNESS, offered.replace(" 1000", " 900"));
+
+    assertThat(decide()).isEqualTo("empty");
+  }
+
+  @Test
   void witnessOfTheOperatorReplacesThatOfAnAbandonedFile() throws Exception {
     leave();
-    write(WITNESS, Files.readString(directory.resolve(WITNESS)).replace(" 7 ", " 3 "));
+    write(
+        WITNESS,
+        Files.readString(directory.resolve(WITNESS)).replace(" A0 ", " 90 ").replace(" 7 ", " 3 "));
     writeRestartWitness("demo-0-1");
 
     assertThat(decide()).isEqualTo("empty");
@@ -399,11 +450,8 @@ class SurplusScriptTest {
         device.writeBytes(block == 0 ? "magic-versio" + namespace : "record");
       }
     }
-    Files.createDirectory(directory.resolve("smd"));
-    write(
-        "etc/aerospike.conf", "work-directory " + directory + "\n" + conf("device %1$s/test.raw"));
+    write("etc/aerospike.conf", conf("device %1$s/test.raw"));
     run("record");
-    assertThat(directory.resolve("smd/test.acko-witness")).exists();
     nodes.forEach(node -> node.set(WITHOUT_POD));
   }
 

@@ -146,9 +146,17 @@ final class DeleteTracker {
     return apart;
   }
 
-  /** While a cluster changes, some nodes report the old one. It then is not fully observed. */
+  /**
+   * In a split, only the smaller side counts as outside. While a cluster changes, some nodes report
+   * the old one, which is then not fully observed.
+   */
   private static boolean isOutside(String pod, List<FormedCluster> clusters) {
-    return clusters.stream().anyMatch(one -> !one.pods().contains(pod))
+    int own =
+        clusters.stream()
+            .filter(one -> one.pods().contains(pod))
+            .mapToInt(one -> one.pods().size())
+            .sum();
+    return clusters.stream().anyMatch(one -> !one.pods().contains(pod) && one.pods().size() >= own)
         && clusters.stream().allMatch(FormedCluster::isFullyObserved);
   }
 

@@ -5,6 +5,7 @@ import io.acko.domain.disruption.facts.SurplusNamespaces;
 import io.acko.domain.disruption.records.FormedCluster;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.RestartWitness;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.status.Disruption;
@@ -49,7 +50,7 @@ final class SurplusFiles {
     return names.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", names) + "\n");
   }
 
-  /** The witness lasts from the record of a restart until the pod's next server responds. */
+  /** The witness lasts from the record of a restart until the next pod responds or is deleted. */
   private Optional<RestartWitness> witness(int rack) {
     Optional<Disruption> restart =
         facts
@@ -66,10 +67,11 @@ final class SurplusFiles {
     }
     String pod = restart.get().pods().firstKey();
     String key = restart.get().clusterKey();
-    boolean hasReturned =
-        facts.node(pod).known().isPresent()
+    boolean isOver =
+        (facts.node(pod).known().isPresent()
+                || facts.pod(pod).filter(ObservedPod::terminating).isPresent())
             && !facts.uids(List.of(pod)).equals(restart.get().pods());
-    if (hasReturned || facts.topology().forPod(pod).filter(set -> set.id() == rack).isEmpty()) {
+    if (isOver || facts.topology().forPod(pod).filter(set -> set.id() == rack).isEmpty()) {
       return Optional.empty();
     }
     return facts

@@ -91,9 +91,6 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   /** The decision about surplus records in the present run of a start script, by pod UID. */
   private final TreeMap<String, SurplusGate.Decision> decisions = new TreeMap<>();
 
-  /** The UIDs of the pods whose start script has reached the server at least once. */
-  private final Set<String> decided = new TreeSet<>();
-
   private final List<AgentPod> agentPods = new ArrayList<>();
   private final InProcessAerospikeNodes nodes = new InProcessAerospikeNodes(this::reach);
 
@@ -402,7 +399,6 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     if (hasWaited && hasDecidedAboutSurplus(pod, configMap)) {
       waiting.remove(uid);
       decisions.remove(uid);
-      decided.add(uid);
       start(pod);
       return;
     }
@@ -429,7 +425,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
           configMap
               .text(StartupFiles.RESTART_WITNESS)
               .flatMap(RestartWitness::parse)
-              .filter(one -> one.pod().equals(pod.key().name()) && !decided.contains(uid));
+              .filter(one -> one.pod().equals(pod.key().name()));
       parseConf(pod)
           .accepted()
           .map(conf -> surplus.decide(conf, spec.mounts(), spec.port(), witness))

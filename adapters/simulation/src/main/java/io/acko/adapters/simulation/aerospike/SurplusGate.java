@@ -49,6 +49,11 @@ final class SurplusGate implements MeshListener {
   /** The emptied files that no server has opened since, by {@link #id}. */
   private final Set<String> emptied = new TreeSet<>();
 
+  /**
+   * The cluster key whose witness of the operator no longer counts, by the {@link #id} of a file.
+   */
+  private final Map<String, String> spentKeys = new TreeMap<>();
+
   /** The first file of each namespace whose next server finds no data, by {@link #id}. */
   private final Set<String> blank = new TreeSet<>();
 
@@ -116,6 +121,12 @@ final class SurplusGate implements MeshListener {
   @Override
   public void beforeCutOff(Server server) {
     update(server);
+    if (watched.contains(server) && server.minClusterSize() < 2) {
+      for (ConfBlock namespace : withFiles(server.startParameters().conf())) {
+        String file = id(server.startParameters().mounts(), paths(namespace).getFirst());
+        spentKeys.put(file, server.clusterView().key());
+      }
+    }
   }
 
   /** Brings the witnesses of a server up to date. */
@@ -233,8 +244,7 @@ final class SurplusGate implements MeshListener {
             paths(namespace).stream()
                 .filter(path -> mesh.hasHeader(mounts.volume(path), path))
                 .toList();
-        Witness witness =
-            select(Optional.ofNullable(witnesses.get(file)), namespace.name()).orElse(null);
+        Witness witness = select(file, namespace.name()).orElse(null);
         if (paths.isEmpty()) {
           blank.add(file);
         }
@@ -254,6 +264,7 @@ final class SurplusGate implements MeshListener {
           return false;
         }
         witnesses.remove(file);
+        ofOperator.ifPresent(offered -> spentKeys.put(file, offered.clusterKey()));
         undecided.removeFirst();
         wasProven = false;
         wasSilent = false;
@@ -262,9 +273,12 @@ final class SurplusGate implements MeshListener {
       return true;
     }
 
-    private Optional<Witness> select(Optional<WitnessFile> own, String namespace) {
-      boolean isRevoked = own.filter(file -> file.witness().isEmpty()).isPresent();
-      return ofOperator.isPresent() && !isRevoked
+    private Optional<Witness> select(String file, String namespace) {
+      Optional<WitnessFile> own = Optional.ofNullable(witnesses.get(file));
+      boolean isRevoked = own.filter(one -> one.witness().isEmpty()).isPresent();
+      return ofOperator.isPresent()
+              && !isRevoked
+              && !ofOperator.get().clusterKey().equals(spentKeys.get(file))
           ? resolve(ofOperator.get(), namespace)
           : own.flatMap(WitnessFile::witness);
     }
