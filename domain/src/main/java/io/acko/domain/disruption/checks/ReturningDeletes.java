@@ -97,7 +97,7 @@ final class ReturningDeletes {
 
   private boolean isLoadedByTarget(String namespace, KnownDeletes deletes) {
     return context.targets().stream()
-        .filter(deletes.stores()::containsKey)
+        .filter(pod -> deletes.stores().containsKey(pod))
         .filter(pod -> RefillRequest.namespaces(context, pod).noneMatch(namespace::equals))
         .anyMatch(pod -> new SuccessorStorage(context, pod).loadsOldFiles(namespace));
   }
