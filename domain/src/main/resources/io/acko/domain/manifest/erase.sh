@@ -1,4 +1,4 @@
-# A raw device is erased in two steps. A note replaces its header, so that no server starts on it.
+# A raw device is emptied in two steps. A note replaces its header, so that no server starts on it.
 # Zeros then replace the blocks, and last the note. The next pod finds the note, and can continue.
 block_size=8388608 note=acko-erasing
 is_device() { [ -b "$1" ]; }
@@ -24,13 +24,13 @@ zero() {
   sync "$1"
 }
 # Sets $end if the device has the note.
-is_being_erased() {
+has_erasure_note() {
   local text
   is_device "$1" && read_device "$1" 0 && [[ $text =~ ^$note\ ([1-9][0-9]*)$ ]] && end=${BASH_REMATCH[1]}
 }
 finish_erasure() {
   local end
-  is_being_erased "$1" || return 0
+  has_erasure_note "$1" || return 0
   say "zeroing $end bytes of $1"
   zero "$1" 4096 $((end - 4096)) && zero "$1" 0 4096
 }

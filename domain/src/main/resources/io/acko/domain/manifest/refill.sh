@@ -55,7 +55,7 @@ empty() {
   done
   for path in "${paths[@]}"; do
     if is_device "$path"; then
-      is_being_erased "$path" || begin_erasure "$path"
+      has_erasure_note "$path" || begin_erasure "$path"
     else
       : > "$path"
     fi

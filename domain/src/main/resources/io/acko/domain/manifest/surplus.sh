@@ -309,7 +309,7 @@ empty_files() {
 inspect_files() {
   local end
   for path in $paths; do
-    if is_being_erased "$path"; then
+    if has_erasure_note "$path"; then
       true > __WAITING_FILE__
       finish_erasure "$path"
     fi

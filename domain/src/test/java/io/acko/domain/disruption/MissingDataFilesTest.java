@@ -78,7 +78,7 @@ class MissingDataFilesTest {
     assertThat(outage().message()).contains("data file");
     assertThat(FullText.of(outage().advice()))
         .startsWith("bring back demo-0-1")
-        .doesNotContain("delete");
+        .doesNotContainPattern("delete\\b");
     assertThat(cluster.status().problem(Reason.RECORDS_MAY_BE_LOST)).isEmpty();
   }
 

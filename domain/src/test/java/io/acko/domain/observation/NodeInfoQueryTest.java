@@ -133,7 +133,7 @@ class NodeInfoQueryTest {
   void failedStatisticsMakesAllItsValuesUnknown() {
     server.put("statistics", "ERROR:9:timeout");
     assertThat(observe().membership().unknown()).contains("statistics returned ERROR:9:timeout");
-    assertThat(unknown(observe())).hasSize(13);
+    assertThat(unknown(observe())).hasSize(14);
   }
 
   @Test

@@ -94,10 +94,10 @@ public final class MinClusterSizePolicy {
     EarlierConfigurationFiles earlier =
         new EarlierConfigurationFiles(context, context.resource().rack(rack));
     data = data.overlaidBy(earlier.withoutCancelledRestarts().data());
-    for (String key : SurplusFiles.KEYS) {
-      data = data.without(key);
-    }
-    data = data.overlaidBy(new SurplusFiles(context.safety()).of(rack));
+    data =
+        data.without(StartupFiles.SURPLUS_NAMESPACES)
+            .without(StartupFiles.RESTART_WITNESS)
+            .overlaidBy(new SurplusFiles(context.safety()).permissions(rack));
     return data.equals(configMap.body().map("data"))
         ? Optional.empty()
         : Optional.of(context.replaceData(configMap, rack, data));

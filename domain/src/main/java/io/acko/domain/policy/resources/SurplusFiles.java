@@ -29,19 +29,24 @@ final class SurplusFiles {
 
   private final SafetyContext facts;
   private final List<String> allowed;
-  private final List<String> committingAll;
 
   SurplusFiles(SafetyContext facts) {
     this.facts = facts;
     this.allowed = SurplusNamespaces.allowed(facts);
-    this.committingAll = SurplusNamespaces.committingAll(facts);
   }
 
   /** Returns the desired entries of a rack. */
   JsonObject of(int rack) {
     return JsonObject.build()
+        .putText(StartupFiles.COMMIT_ALL_NAMESPACES, lines(SurplusNamespaces.committingAll(facts)))
+        .build()
+        .overlaidBy(permissions(rack));
+  }
+
+  /** Returns the entries that let a pod start empty. They must be right even if the spec waits. */
+  JsonObject permissions(int rack) {
+    return JsonObject.build()
         .putText(StartupFiles.SURPLUS_NAMESPACES, lines(allowed))
-        .putText(StartupFiles.COMMIT_ALL_NAMESPACES, lines(committingAll))
         .putText(StartupFiles.RESTART_WITNESS, witness(rack).map(RestartWitness::text))
         .build();
   }

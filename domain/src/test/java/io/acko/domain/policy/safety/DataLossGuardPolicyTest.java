@@ -20,6 +20,7 @@ import io.acko.domain.status.Disruption;
 import io.acko.domain.status.Reason;
 import io.acko.domain.status.RestartReason;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,8 +96,9 @@ class DataLossGuardPolicyTest {
     assertThat(isHeld(cluster.withUnappliedSpec(reverted))).as("reports the old files").isFalse();
 
     restarted.responses().set("namespace/test/" + statistic, value);
-    assertThat(cluster.reconcile().plan().steps())
-        .noneMatch(step -> step.target().kind() == ObjectKind.CONFIG_MAP);
+    Optional<String> conf = cluster.observed().configMapEntry(0, "aerospike.conf");
+    cluster.reconcile();
+    assertThat(cluster.observed().configMapEntry(0, "aerospike.conf")).isPresent().isEqualTo(conf);
     assertThat(cluster.status().phaseReason()).contains(message, "demo-0-2");
     assertThat(isHeld(cluster.copy().allowDataLoss("test"))).isFalse();
     assertThat(isHeld(cluster.copy().withUnappliedSpec(spec("test", engine)))).isFalse();

@@ -308,7 +308,6 @@ public final class PermanentFailureOracle implements Oracle {
     return configMap
         .map("data")
         .without(StartupFiles.SURPLUS_NAMESPACES)
-        .without(StartupFiles.COMMIT_ALL_NAMESPACES)
         .without(StartupFiles.RESTART_WITNESS)
         .without(StartupFiles.MIN_CLUSTER_SIZE)
         .without(StartupFiles.MEMBERS)

@@ -76,7 +76,8 @@ public final class ReturnReportOracle implements Oracle, MeshListener {
 
   private boolean areDeletesKnown(Server server) {
     KnownDeletes known = history().namespaces().getOrDefault(NAMESPACE, KnownDeletes.NONE);
-    return server.startParameters().names().stream().anyMatch(known.stores()::containsKey);
+    return server.startParameters().names().stream()
+        .anyMatch(name -> known.stores().containsKey(name));
   }
 
   @Override
