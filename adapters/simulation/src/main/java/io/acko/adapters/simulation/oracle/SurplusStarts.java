@@ -190,8 +190,8 @@ public final class SurplusStarts implements Oracle, MeshListener {
   private boolean isOfSamePod(Server one, Server other) {
     return store.list(Kinds.POD).stream()
         .map(pod -> pod.key().name())
-        .filter(one.startParameters().names()::contains)
-        .anyMatch(other.startParameters().names()::contains);
+        .filter(name -> one.startParameters().names().contains(name))
+        .anyMatch(name -> other.startParameters().names().contains(name));
   }
 
   @Override
