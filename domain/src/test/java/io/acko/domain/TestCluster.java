@@ -304,11 +304,13 @@ public final class TestCluster {
 
     /** Unlike a refused connection, a timeout leaves open whether the server serves clients. */
     public Pod timingOut() {
+      unreachable();
       timesOut = true;
-      return unreachable();
+      return this;
     }
 
     public Pod unreachable() {
+      timesOut = false;
       responses = Optional.empty();
       return this;
     }

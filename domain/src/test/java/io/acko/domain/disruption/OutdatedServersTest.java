@@ -44,6 +44,13 @@ class OutdatedServersTest {
   }
 
   @Test
+  void podWhosePortIsClosedIsNotRestarted() {
+    cluster.pod(POD).unreachable();
+
+    assertThat(restartIsRecorded()).isFalse();
+  }
+
+  @Test
   void isNotRestartedWhileAnotherServerIsUnknown() {
     cluster.withHistoryUpdated().pod("demo-0-2").timingOut();
 

@@ -3,9 +3,12 @@ package io.acko.domain.disruption.facts;
 import io.acko.domain.disruption.records.FormedCluster;
 import io.acko.domain.disruption.records.ServerFate;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.state.topology.SurplusRecords;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Finds a server that still runs although the cluster has recovered without it, as after a long
@@ -24,7 +27,14 @@ public final class OutdatedServers {
             .flatMap(name -> context.records().of(name).stream())
             .anyMatch(
                 one -> one.wasLeftBehind(pod.name()) && one.fate(pod.name()) == ServerFate.RUNNING)
+        && !hasEnded(context.node(pod.name()))
         && servesNoClient(context, pod.name());
+  }
+
+  /** After the outage of a Kubernetes node, its pod can still show a container that has ended. */
+  private static boolean hasEnded(Reading<AerospikeNodeInfo> node) {
+    return node.unknownReason().equals(Optional.of(AerospikeEndpoint.CONNECTION_REFUSED))
+        || node.map(OrphanNodes::hasNeverJoined).is(true);
   }
 
   /** Every other pod is in the cluster, so this server is alone, and below its minimum. */

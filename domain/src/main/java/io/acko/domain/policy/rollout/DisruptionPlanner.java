@@ -7,9 +7,13 @@ import io.acko.domain.disruption.checks.SafetyCheck;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.EffectClassifier;
 import io.acko.domain.disruption.facts.MigrationHold;
+import io.acko.domain.disruption.facts.RestartWitnesses;
 import io.acko.domain.disruption.records.PodStorage;
 import io.acko.domain.failure.Obstacle;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.RestartWitness;
+import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.plan.WaitReason;
 import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
@@ -134,7 +138,7 @@ public final class DisruptionPlanner {
       // running on a terminating PVC.
       all.addAll(LocalPvcs.release(context.observed(), request.pods()));
     }
-    all.addAll(0, switchToNewStorage(context, request));
+    all.addAll(0, prepareSuccessors(context, request));
     return new PolicyResult.Apply(
         List.copyOf(all),
         Optional.of(context.operatorState()),
@@ -142,10 +146,11 @@ public final class DisruptionPlanner {
   }
 
   /**
-   * Returns the steps after which the successors of the pods start with the storage of the spec.
-   * The replacement of a lost pod only ends a failure, so that pod keeps its storage.
+   * Returns the steps after which the successors of the pods start with the storage of the spec,
+   * and find the witness of their restart. The replacement of a lost pod only ends a failure, so
+   * that pod keeps its storage.
    */
-  private static List<WriteStep> switchToNewStorage(
+  private static List<WriteStep> prepareSuccessors(
       ReconcileContext context, DisruptionRequest request) {
     List<String> switched =
         switch (request.type()) {
@@ -161,13 +166,22 @@ public final class DisruptionPlanner {
     for (RackStatefulSet set : context.topology().statefulSets()) {
       EarlierConfigurations present = EarlierConfigurations.of(context.observed(), set.id());
       EarlierConfigurations next = present.replacing(switched);
+      Optional<String> witness =
+          RestartWitnesses.observe(context.safety(), set.id())
+              .filter(_ -> RestartWitnesses.stillValid(context.safety(), set.id()).isEmpty())
+              .map(RestartWitness::text);
+      JsonObject entries =
+          JsonObject.build()
+              .putText(StartupFiles.RESTART_WITNESS, witness)
+              .build()
+              .overlaidBy(next.data());
       context
           .owned(context.names().configMap(set.id()))
-          .filter(_ -> !next.equals(present))
+          .filter(_ -> !next.equals(present) || witness.isPresent())
           .map(
               configMap ->
                   context.replaceData(
-                      configMap, set.id(), configMap.body().map("data").overlaidBy(next.data())))
+                      configMap, set.id(), configMap.body().map("data").overlaidBy(entries)))
           .ifPresent(steps::add);
     }
     return steps;

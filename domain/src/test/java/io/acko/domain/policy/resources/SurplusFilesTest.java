@@ -6,15 +6,19 @@ import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.disruption.facts.RestartWitnesses;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.RestartWitness;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.topology.SurplusRecords;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.Journal;
 import io.acko.domain.status.RestartReason;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -172,6 +176,32 @@ class SurplusFilesTest {
   }
 
   @Test
+  void witnessIsInTheConfigMapFromTheDeletionUntilTheNextServerResponds() {
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
+    for (int round = 0;
+        cluster.reconcile().plan().steps().stream().noneMatch(WriteStep::removesPod);
+        round++) {
+      assertThat(round).isLessThan(20);
+      assertThat(storedWitness()).isEmpty();
+      cluster.later(Duration.ofSeconds(3));
+    }
+    assertThat(storedWitness()).isPresent();
+
+    cluster.addPod("demo-0-2", 0, "B0B").server(ServerContainerState.RUNNING);
+    cluster.joined("B0B").pod("demo-0-2").unreachable();
+    cluster.reconcile();
+    assertThat(storedWitness()).isPresent();
+
+    cluster.pod("demo-0-2").server(ServerContainerState.READY);
+    cluster.joined("C0C").reporting("statistics/migrate_partitions_remaining", "7").reconcile();
+    assertThat(storedWitness()).isEmpty();
+  }
+
+  private Optional<String> storedWitness() {
+    return cluster.observed().configMapEntry(0, StartupFiles.RESTART_WITNESS);
+  }
+
+  @Test
   void noWitnessForARepairOrAChangedCluster() {
     record(new DisruptionType.Repair(RestartReason.IMAGE_CHANGED), TestCluster.KEY);
     assertThat(witness()).isEmpty();
@@ -207,10 +237,7 @@ class SurplusFilesTest {
   }
 
   private Optional<RestartWitness> witness() {
-    return new SurplusFiles(cluster.safety())
-        .of(0)
-        .text(StartupFiles.RESTART_WITNESS)
-        .flatMap(RestartWitness::parse);
+    return RestartWitnesses.observe(cluster.safety(), 0);
   }
 
   private static TestCluster stable(ClusterSpec spec) {

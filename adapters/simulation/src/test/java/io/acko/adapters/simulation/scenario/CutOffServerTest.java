@@ -175,7 +175,8 @@ class CutOffServerTest {
     env.kubernetes()
         .setReachabilityCheck(
             pod -> !delayed.contains(pod.key().name()) && env.aerospike().reachesCluster(pod));
-    cluster.spec().pvcs(true).size(size).gracePeriodSeconds(10);
+    // With Keep, the operator does not restart the server that is cut off.
+    cluster.spec().pvcs(true).keep(true).size(size).gracePeriodSeconds(10);
     cluster.start().advance(A_WHILE);
   }
 

@@ -179,9 +179,10 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
     }
   }
 
-  /** Adds an entry if the pod has a new server that has started without its surplus records. */
+  /** Adds an entry if the pod has restarted, and its new server has loaded no records. */
   private void noteEmptyStart(String pod, Server server) {
-    if (server.equals(sampled.put(pod, server))) {
+    Server earlier = sampled.put(pod, server);
+    if (earlier == null || earlier.equals(server)) {
       return;
     }
     List<String> emptied =
@@ -192,8 +193,7 @@ public final class TimelineRecorder implements StoreChange.Listener, OperatorLis
     if (!emptied.isEmpty()) {
       recorder.add(
           Actor.AEROSPIKE,
-          "pod %s starts empty in namespace %s, because the other pods hold every replica"
-              .formatted(pod, String.join(", ", emptied)));
+          "pod %s starts empty in namespace %s".formatted(pod, String.join(", ", emptied)));
     }
   }
 
