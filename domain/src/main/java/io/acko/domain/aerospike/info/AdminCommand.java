@@ -71,7 +71,9 @@ public sealed interface AdminCommand {
    */
   record UndoTruncation(Truncation truncation) implements AdminCommand {}
 
-  /** Removes the records that are older than the truncation, in the whole cluster and for good. */
+  /**
+   * Removes the records that are older than the truncation, permanently and in the whole cluster.
+   */
   record Truncate(Truncation truncation) implements AdminCommand {}
 
   /** Returns the info command to send. */

@@ -12,7 +12,7 @@ import java.time.Duration;
  * @param acknowledged the client writes acknowledged so far
  * @param missing the acknowledged records that cannot be found; the last known value if no node is
  *     available
- * @param deleted the records that the clients have deleted for good
+ * @param deleted the records that the clients have deleted permanently
  * @param returned how many of those a client can read
  */
 public record ClusterSample(
