@@ -15,6 +15,8 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.DepartingPods;
 import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.facts.RequiredMembers;
+import io.acko.domain.disruption.records.PodStorage;
+import io.acko.domain.disruption.records.RecordLocations;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ClusterSpec;
@@ -55,6 +57,28 @@ class NewStorageTest {
     assertThat(records(cluster, "other").couldHoldAllCopies(pods("2"))).isTrue();
     assertThat(records(cluster, "test").couldHoldAllCopies(pods("2"))).isFalse();
     assertThat(cluster.operatorState().possibleDataLoss()).isEmpty();
+  }
+
+  @Test
+  void onlyThePodsThatWereNotRestartedLackANewNamespace() {
+    edit(with(3, STORED), with(3, STORED, ON_PVC));
+
+    restart("2");
+
+    assertThat(new PodStorage(cluster.observed(), "demo-0-1").lacks("other")).isTrue();
+    assertThat(new PodStorage(cluster.observed(), "demo-0-2").lacks("other")).isFalse();
+  }
+
+  @Test
+  void podStartsEmptyAndHasNoCurrentRecordsOnlyOnceItsPvcIsReplaced() {
+    cluster = PersistentClusters.stable(3, 2);
+    PersistentClusters.replaceWithEmptyPod(cluster, "demo-0-2");
+    RecordLocations records = cluster.safety().records();
+
+    assertThat(cluster.podNames()).filteredOn(records::startsEmpty).isEqualTo(pods("2"));
+    assertThat(cluster.podNames())
+        .filteredOn(records::mayHaveCurrentRecords)
+        .isEqualTo(pods("0 1"));
   }
 
   @Test
