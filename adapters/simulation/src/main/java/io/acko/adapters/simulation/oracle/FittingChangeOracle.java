@@ -84,12 +84,20 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
     applied = Optional.of(sizing);
     // Until the servers have counted their records, any record may have a TTL.
     tightDuringChange |= isTight(sizing, /* evicts= */ true);
+    expectChoiceIfTight();
     if (isTight(sizing, mesh.bulk().hasTtls())) {
       WARNINGS.forEach(reason -> alarms.expect(reason.text()));
       alarms.expect("CapacityLow");
     }
     if (mesh.bulk().dead() > 0) {
       alarms.expect(Reason.RECORDS_EVICTED.text());
+    }
+  }
+
+  /** The clients delete records, and a pod cannot start empty if its copies do not fit. */
+  private void expectChoiceIfTight() {
+    if (tightDuringChange) {
+      alarms.expect(Reason.DELETED_RECORDS_WOULD_RETURN.text());
     }
   }
 
@@ -122,6 +130,7 @@ public final class FittingChangeOracle implements Oracle, MeshListener {
   public void begin(Sizing before, Sizing after, boolean restarts) {
     fits = fits(before, after, restarts ? 1 : 0);
     tightDuringChange = isTight(before, /* evicts= */ true);
+    expectChoiceIfTight();
     if (!fits) {
       WAITS.forEach(reason -> alarms.expect(reason.text()));
       WAIT_EVENTS.forEach(alarms::expect);

@@ -64,7 +64,12 @@ public final class NoFalseAlarmOracle implements Oracle, MeshListener {
   }
 
   private void report(String kind, String reason, String message) {
-    if (!justified.contains(reason)) {
+    // The event of a deferred restart has one reason for all waits.
+    boolean defersForChoice =
+        reason.equals("RollingRestartDeferred")
+            && message.contains("cannot start empty")
+            && justified.contains(Reason.DELETED_RECORDS_WOULD_RETURN.text());
+    if (!justified.contains(reason) && !defersForChoice) {
       violations.reportNonBlocking(
           this, "%s %s without a fault: %s".formatted(kind, reason, message));
     }
