@@ -66,7 +66,7 @@ public final class CapacityChecks {
             && checkCapacity(context, forecast).isEmpty())) {
       return List.of(Obstacle.of(RECOUNTING));
     }
-    return ReturningDeletes.checkRoomKnown(context);
+    return List.of();
   }
 
   /**

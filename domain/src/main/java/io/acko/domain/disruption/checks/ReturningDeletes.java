@@ -1,5 +1,6 @@
 package io.acko.domain.disruption.checks;
 
+import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.ClusterCapacity;
 import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
@@ -11,6 +12,7 @@ import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.facts.SuccessorStorage;
 import io.acko.domain.disruption.facts.SurplusNamespaces;
 import io.acko.domain.failure.Obstacle;
+import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.SchedulingRoom;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.KnownDeletes;
@@ -46,8 +48,14 @@ final class ReturningDeletes {
         : List.of();
   }
 
+  /** Checks that the usage is known, both for the capacity checks and for this one. */
+  static List<Obstacle> checkUsageKnown(SafetyContext context, Reading<List<Assessment>> forecast) {
+    List<Obstacle> unknown = CapacityChecks.checkUsageKnown(context, forecast);
+    return unknown.isEmpty() && !context.nodes().isEmpty() ? checkRoomKnown(context) : unknown;
+  }
+
   /** Fails while a choice seems necessary, but the room may still appear without the user. */
-  static List<Obstacle> checkRoomKnown(SafetyContext context) {
+  private static List<Obstacle> checkRoomKnown(SafetyContext context) {
     if (new ReturningDeletes(context, Optional.empty()).awaitingChoice().isEmpty()) {
       return List.of();
     }

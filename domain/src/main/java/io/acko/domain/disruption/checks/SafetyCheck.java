@@ -121,7 +121,7 @@ public enum SafetyCheck {
   /** If a full node has missed writes, the disruption does not discard their only copy. */
   REPLICAS_COMPLETE(Reason.REPLICAS_INCOMPLETE, new WithLastResorts(IncompleteReplicas::check)),
   /** Every node reports the figures that the forecast needs. */
-  USAGE_KNOWN(Reason.USAGE_UNKNOWN, CapacityChecks::checkUsageKnown),
+  USAGE_KNOWN(Reason.USAGE_UNKNOWN, ReturningDeletes::checkUsageKnown),
   /** No node evicts records while the pods are away or start, or the user accepts data loss. */
   NO_RECORDS_EVICTED(Reason.CAPACITY_THRESHOLD, CapacityChecks::checkNoRecordsEvicted),
   /** Every namespace is stored on PVCs, or the user accepts data loss in it. */
