@@ -1,5 +1,7 @@
 package io.acko.domain.disruption.facts;
 
+import io.acko.domain.aerospike.info.CommitLevel;
+import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.disruption.records.FormedCluster;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedPod;
@@ -9,6 +11,7 @@ import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -79,9 +82,13 @@ public final class RestartWitnesses {
             .filter(node -> !node.getKey().equals(pod))
             .flatMap(node -> member(facts, node.getKey(), node.getValue()).stream())
             .toList();
+    RunningConfig own = Objects.requireNonNull(nodes.get(pod)).service().config();
     SortedMap<String, Integer> factors = new TreeMap<>();
     for (String name : SurplusNamespaces.allowed(facts)) {
-      factorInEffect(nodes.values(), name).ifPresent(factor -> factors.put(name, factor));
+      // The pod must not stop with an acknowledged write that has not reached its replica yet.
+      if (CommitLevel.is(own, name, CommitLevel.ALL)) {
+        factorInEffect(nodes.values(), name).ifPresent(factor -> factors.put(name, factor));
+      }
     }
     return others.size() == nodes.size() - 1 && !factors.isEmpty()
         ? Optional.of(new RestartWitness(pod, key, factors, others))

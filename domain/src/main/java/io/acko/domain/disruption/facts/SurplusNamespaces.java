@@ -2,7 +2,6 @@ package io.acko.domain.disruption.facts;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.info.CommitLevel;
-import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.capacity.ClusterCapacity;
 import io.acko.domain.disruption.records.NamespaceReports;
 import io.acko.domain.observation.CapacitySetting;
@@ -188,11 +187,7 @@ public final class SurplusNamespaces {
   /** An administrator can change the setting at run time. The script tests it too. */
   private static boolean commitsOnMaster(SafetyContext facts, String namespace) {
     return facts.nodes().stream()
-        .map(node -> node.service().config())
-        .anyMatch(
-            config ->
-                config.has(
-                    RunningConfig.namespace(namespace), CommitLevel.SETTING, CommitLevel.MASTER));
+        .anyMatch(node -> CommitLevel.is(node.service().config(), namespace, CommitLevel.MASTER));
   }
 
   private static boolean mayHaveMissedWrites(SafetyContext facts, String namespace) {

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class SurplusFilesTest {
   private static final String USED = "namespace/test/data_used_pct";
+  private static final String COMMIT_LEVEL = "config/test/write-commit-level-override";
   private static final String MINIMUM = "service/min-cluster-size";
 
   private final TestCluster cluster = stable(Clusters.persistent(3));
@@ -85,8 +86,7 @@ class SurplusFilesTest {
 
   @Test
   void isNotAllowedIfOnlyTheMasterCommitsAWrite() {
-    assertThat(allowed(cluster.reporting("config/test/write-commit-level-override", "master")))
-        .isEmpty();
+    assertThat(allowed(cluster.reporting(COMMIT_LEVEL, "master"))).isEmpty();
   }
 
   @Test
@@ -225,6 +225,16 @@ class SurplusFilesTest {
     assertThat(witness()).isEmpty();
   }
 
+  @Test
+  void noWitnessForAServerThatAcknowledgesWritesWithOneCopy() {
+    assertThat(allowed(cluster)).isNotEmpty();
+    record(new DisruptionType.Restart(RestartReason.IMAGE_CHANGED), TestCluster.KEY);
+
+    cluster.pod("demo-0-2").responses().set(COMMIT_LEVEL, "off");
+
+    assertThat(witness()).isEmpty();
+  }
+
   private void record(DisruptionType type, String key) {
     Disruption entry =
         new Disruption(
@@ -241,7 +251,10 @@ class SurplusFilesTest {
   }
 
   private static TestCluster stable(ClusterSpec spec) {
-    return TestCluster.stable(spec).withPvcs().reporting(MINIMUM, "2");
+    return TestCluster.stable(spec)
+        .withPvcs()
+        .reporting(MINIMUM, "2")
+        .reporting(COMMIT_LEVEL, "all");
   }
 
   private static List<String> allowed(TestCluster cluster) {
