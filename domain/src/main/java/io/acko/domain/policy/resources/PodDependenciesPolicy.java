@@ -5,6 +5,7 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -49,10 +50,15 @@ public final class PodDependenciesPolicy implements ReconcilePolicy {
             .filter(ref -> context.observed().object(ref).isEmpty())
             .toList();
     return context.withSpecOf(set).stream()
-        .flatMap(
-            deployed ->
-                Stream.concat(
-                    ConfigMapSteps.of(deployed).stream(), ServiceSteps.of(deployed).stream()))
+        .flatMap(deployed -> candidates(deployed, missing))
         .filter(step -> missing.contains(step.target()));
+  }
+
+  /** The ConfigMaps are expensive to build, and rarely missing. */
+  private static Stream<WriteStep> candidates(ReconcileContext deployed, List<ObjectRef> missing) {
+    boolean lacksConfigMap = missing.stream().anyMatch(ref -> ref.kind() == ObjectKind.CONFIG_MAP);
+    return Stream.concat(
+        lacksConfigMap ? ConfigMapSteps.of(deployed).stream() : Stream.empty(),
+        ServiceSteps.of(deployed).stream());
   }
 }
