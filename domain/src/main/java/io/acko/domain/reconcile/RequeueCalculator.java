@@ -47,6 +47,12 @@ final class RequeueCalculator {
   /** The longest interval between reconciles while the migration count falls. */
   private static final Duration MAX_MIGRATION_POLL_INTERVAL = Duration.ofSeconds(5);
 
+  /** The interval between reconciles while a new pod is about to join. */
+  private static final Duration JOIN_POLL_INTERVAL = Duration.ofSeconds(1);
+
+  /** A server that has run for this long without a cluster is not about to join one. */
+  private static final Duration MAX_JOIN_TIME = Duration.ofSeconds(10);
+
   /** The time that the informer caches usually need to show a write. */
   static final Duration AFTER_WRITE = Duration.ofMillis(100);
 
@@ -78,7 +84,9 @@ final class RequeueCalculator {
         !(decision.mode() instanceof ReconcileMode.Active)
             && StepOutcomes.failure(outcomes).isPresent();
     Requeue protection =
-        (backsOff ? Requeue.ON_CHANGE : nodePoll(decision, status, now, delays))
+        (backsOff
+                ? Requeue.ON_CHANGE
+                : nodePoll(decision, status, now, delays).or(newMember(decision, status, now)))
             .or(stabilityConfirmation(decision, status, now, delays))
             .or(deferredSteps(outcomes, now))
             .or(lostPodDue(decision, status, now));
@@ -204,6 +212,24 @@ final class RequeueCalculator {
                     .map(left -> migrationPollInterval(left, delays))
                     .orElseGet(() -> pollInterval(status, now, delays))))
         : Requeue.ON_CHANGE;
+  }
+
+  /**
+   * A new pod gets records as soon as it joins, and the minimum size must then rise. No watch event
+   * reports that, and the poll for the migrations of an earlier pod would come seconds later.
+   */
+  private static Requeue newMember(ReconcileDecision decision, ClusterStatus status, Instant now) {
+    ObservedCluster observed = decision.observed();
+    boolean isAboutToJoin =
+        status.operatorState().disruption().lastStable().stream()
+            .flatMap(
+                stable ->
+                    observed.pods().stream().filter(pod -> !stable.pods().containsKey(pod.name())))
+            .flatMap(pod -> observed.node(pod.name()).known().stream())
+            .filter(node -> node.membership().member().is(false))
+            .anyMatch(
+                node -> node.host().uptime().map(up -> up.compareTo(MAX_JOIN_TIME) < 0).is(true));
+    return isAboutToJoin ? Requeue.at(now.plus(JOIN_POLL_INTERVAL)) : Requeue.ON_CHANGE;
   }
 
   /**

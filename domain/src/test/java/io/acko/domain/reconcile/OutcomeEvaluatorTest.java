@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reconciles that conflict, work on a stale cache or leave writes for later. */
 class OutcomeEvaluatorTest {
@@ -91,6 +93,22 @@ class OutcomeEvaluatorTest {
 
     assertThat(reconciles).isLessThan((int) total.toSeconds() / 4);
     assertThat(Duration.between(end, cluster.now())).isLessThanOrEqualTo(Duration.ofMillis(300));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, true", "60, false"})
+  void pollsEverySecondWhileANewPodIsAboutToJoin(String uptime, boolean isPolledOften) {
+    cluster.withSpec(TestCluster.spec(4)).replicas("demo-0", 4);
+    TestCluster.Pod added = cluster.addPod("demo-0-3", 0, "0").joining();
+    added.responses().set("statistics/cluster_is_member", "false").set("statistics/uptime", uptime);
+
+    Duration wait = Duration.ZERO;
+    for (int left = 4000; left > 3997; left--) {
+      cluster.pod("demo-0-0").responses().set("statistics/migrate_partitions_remaining", "" + left);
+      wait = reconcileAndWait();
+    }
+
+    assertThat(wait).isEqualTo(Duration.ofSeconds(isPolledOften ? 1 : 5));
   }
 
   private Duration reconcileAndWait() {
