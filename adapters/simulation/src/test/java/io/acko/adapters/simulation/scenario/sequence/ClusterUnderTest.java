@@ -299,7 +299,8 @@ final class ClusterUnderTest implements MeshListener {
     return remainingMigrations() > 0 && pods().stream().anyMatch(this::delaysItsServer);
   }
 
-  private boolean delaysItsServer(int pod) {
+  /** Returns whether the start script of a pod with records runs, but its server does not. */
+  boolean delaysItsServer(int pod) {
     return runningServer(pod).isEmpty()
         && !down.contains(pod)
         && pod(pod).filter(one -> one.pod().running() && !one.terminating()).isPresent()

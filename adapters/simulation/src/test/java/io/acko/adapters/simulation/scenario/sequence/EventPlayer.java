@@ -218,7 +218,10 @@ final class EventPlayer {
   private void emptyVolumes(List<Integer> pods) {
     List<StoredObject> pvcs = pvcsOf(pods);
     pvcs.forEach(pvc -> records.expectErasure(pvc, RecordsJudge.LOST_BY_FAULT));
-    pods.stream().filter(pod -> cluster.runningServer(pod).isPresent()).forEach(this::deletePod);
+    // A disk is emptied when its machine stops, which also ends a start script that still waits.
+    pods.stream()
+        .filter(pod -> cluster.runningServer(pod).isPresent() || cluster.delaysItsServer(pod))
+        .forEach(this::deletePod);
     eraseOnceStopped(pods, pvcs);
   }
 

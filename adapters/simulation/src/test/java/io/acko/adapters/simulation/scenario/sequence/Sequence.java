@@ -46,7 +46,11 @@ record Sequence(InitialCluster cluster, List<Event> events) {
   }
 
   private boolean keepsDeletes(Event event) {
-    return RESIZES.contains(event.action())
+    // An edit that also changes the factor restarts the pods. Without a spare pod, none can start
+    // empty.
+    boolean restartsWithoutSparePod =
+        event.action() == Change.ADD_POD && cluster.pods() < cluster.replicas();
+    return (RESIZES.contains(event.action()) && !restartsWithoutSparePod)
         || (RESTARTS.contains(event.action())
             && event.pods().size() == 1
             && cluster.replicas() > 1
