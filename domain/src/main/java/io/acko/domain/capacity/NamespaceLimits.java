@@ -33,7 +33,6 @@ public record NamespaceLimits(
     Map<String, Quota> quotas) {
   static final long BLOCK_BYTES = 8L << 20;
   private static final int STRIPES = 8;
-  private static final int RESERVED_BLOCKS_ON_DISK = 8;
 
   /** Masters, replicas and defragmentation each fill their own block. */
   private static final int OPEN_BLOCKS = 3;
@@ -150,7 +149,9 @@ public record NamespaceLimits(
   /** Returns the storage size without the blocks that the server reserves for defragmentation. */
   long writableBytes() {
     return totalBytes
-        - BLOCK_BYTES * parts * (medium == Medium.MEMORY ? 1 : RESERVED_BLOCKS_ON_DISK);
+        - BLOCK_BYTES
+            * parts
+            * (medium == Medium.MEMORY ? 1 : ObservedStorageUsage.RESERVED_BLOCKS_ON_DISK);
   }
 
   long openBlockBytes() {

@@ -1,6 +1,8 @@
 package io.acko.domain.manifest;
 
 import io.acko.domain.api.PersistedKey;
+import io.acko.domain.observation.ObservedNamespace;
+import io.acko.domain.observation.ObservedStorageUsage;
 import io.acko.domain.observation.StartupFiles;
 import java.time.Duration;
 import java.util.Map;
@@ -63,6 +65,8 @@ public final class SurplusScript {
                   Map.entry("WAITING_FILE", WAITING_FILE),
                   Map.entry("EMPTIED_FILE", EMPTIED_FILE),
                   Map.entry("MISSED_WRITES_FILE", PersistedKey.MISSED_WRITES.key()),
+                  Map.entry("MAX_SETS", ObservedNamespace.MAX_SETS),
+                  Map.entry("RESERVED_BLOCKS", ObservedStorageUsage.RESERVED_BLOCKS_ON_DISK),
                   Map.entry("MARGIN_PERCENT", MARGIN_PERCENT),
                   Map.entry("QUERY_SECONDS", QUERY_TIMEOUT.toSeconds()),
                   Map.entry("LATER_SECONDS", LATER_START.toSeconds()),

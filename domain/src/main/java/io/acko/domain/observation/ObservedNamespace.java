@@ -26,6 +26,8 @@ public record ObservedNamespace(
     ObservedPartitions partitions,
     boolean hasDeletes,
     boolean hasExpirations) {
+  /** How many set names a server can have in a namespace. It frees none while it runs. */
+  public static final int MAX_SETS = 4095;
 
   /**
    * Returns whether the namespace is in stop-writes or has no free storage block left. In the

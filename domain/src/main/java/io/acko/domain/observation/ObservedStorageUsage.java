@@ -39,6 +39,9 @@ public record ObservedStorageUsage(
     SortedMap<CapacitySetting, Long> settings,
     Instant evictionCutoff,
     ObservedContents contents) {
+  /** How many blocks of a file or device only the defragmentation may use (drv_common.h). */
+  public static final int RESERVED_BLOCKS_ON_DISK = 8;
+
   static final long BLOCK_BYTES = 8L << 20;
 
   /**
@@ -80,7 +83,7 @@ public record ObservedStorageUsage(
    * Returns how many blocks of each file, device or stripe the server reserves for defragmentation.
    */
   private int reservedBlocks() {
-    return files + devices > 0 ? 8 : 1;
+    return files + devices > 0 ? RESERVED_BLOCKS_ON_DISK : 1;
   }
 
   /** Returns the size of the blocks that are not free, in bytes; 0 if it is unknown. */

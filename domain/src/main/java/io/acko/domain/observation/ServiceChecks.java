@@ -67,7 +67,6 @@ final class ServiceChecks {
    */
   private static final int MIN_TIMEOUT_PERCENT = 5;
 
-  private static final int MAX_SETS = 4095;
   private static final int MAX_NAMED_SETS = 3;
 
   private final ObservedCluster observed;
@@ -288,8 +287,10 @@ final class ServiceChecks {
               .map(set -> "set " + set.getKey() + " has reached " + set.getValue())
               .collect(Collectors.joining(", ")));
     }
-    if (value(SETS) >= MAX_SETS) {
-      add(Reason.SET_LIMIT, "it has all " + MAX_SETS + " sets that a server allows");
+    if (value(SETS) >= ObservedNamespace.MAX_SETS) {
+      add(
+          Reason.SET_LIMIT,
+          "it has all " + ObservedNamespace.MAX_SETS + " sets that a server allows");
     }
   }
 

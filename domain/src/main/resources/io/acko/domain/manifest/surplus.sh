@@ -33,7 +33,7 @@ read_key() { info "cluster-stable:ignore-migrations=$1" && [[ $value =~ $formed 
 # Sets $state if the namespace lacks room or still migrates, and adds it to $replicated if every
 # node has it and each of its writes has all replicas.
 describe_namespace() {
-  local nodes factor configured sending receiving fresh records used stop evict memory
+  local nodes factor configured sending receiving fresh records used stop evict memory unreadable
   info "namespace/$1" && get nodes ns_cluster_size && get factor effective_replication_factor &&
     get configured replication-factor && get fresh migrate_fresh_partitions &&
     get sending migrate_tx_partitions_remaining && get receiving migrate_rx_partitions_remaining &&
@@ -47,20 +47,32 @@ describe_namespace() {
     ((memory > 0 && 100 - free + __MARGIN_PERCENT__ >= memory)); then
     crowded=1
   fi
-  [[ ";$value;" == *';stop_writes=false;'* && ";$value;" == *';hwm_breached=false;'* ]] || full=1
+  [[ ";$value;" == *';stop_writes=false;'* && ";$value;" == *';hwm_breached=false;'* ]] || doubt=full
+  # With migrate-skip-unreadable, migrations end although records were not copied.
+  if get unreadable migrate_records_unreadable && ((unreadable > 0)); then doubt=damaged; fi
   # With that setting, a write is acknowledged before it has a second copy.
   if ((nodes == size && factor == configured && factor >= 2)) && ! commits master; then
     replicated+=" $1=$factor"
   fi
   if commits all; then replicated=" $1=committed$replicated"; fi
   if ((fresh > 0)); then replicated=" $1=fresh$replicated"; fi
+  [[ $migrates ]] || check_sets "$1"
+}
+# A replica with all set names in use rejects the writes to a new set, until it restarts. The master
+# still acknowledges them (replica_write.c).
+check_sets() {
+  local IFS=';'
+  info "sets/$1" || return
+  # shellcheck disable=SC2086 # one word for each set
+  set -- $value
+  if (($# >= __MAX_SETS__)); then doubt=out-of-set-names; fi
 }
 # Prints "ID SIZE KEY GENERATION UPTIME MINIMUM PROGRESS STATE NAMESPACE=FACTOR...".
 # It adds "NAMESPACE=fresh" if the last rebalance found no copy of some partition, and
 # "NAMESPACE=committed" if no client can get an acknowledgement before a write has all replicas.
 describe() {
   local IFS=$' \t\n;' id size key generation uptime free threads minimum names name
-  local progress=0 migrates='' crowded='' full='' replicated='' state=stable
+  local progress=0 migrates='' crowded='' doubt='' replicated='' state=stable
   connect "$1" "$__SERVICE_PORT_VARIABLE__" && info node && [[ $value =~ $formed ]] && id=$value &&
     info statistics && get size cluster_size && get key cluster_key '([0-9A-F]+)' &&
     get generation cluster_generation && get uptime uptime && get free system_free_mem_pct &&
@@ -69,8 +81,8 @@ describe() {
   for name in $names; do describe_namespace "$name" || return; done
   # This request comes last, so it also shows a change of the cluster during the others.
   info "cluster-stable:size=$size;ignore-migrations=false" || return
-  if [[ $full ]]; then
-    state=full
+  if [[ $doubt ]]; then
+    state=$doubt
   elif [[ $value != "$key" || $migrates ]]; then
     state=migrating
     if [[ $crowded ]]; then state=crowded; fi
@@ -152,26 +164,36 @@ check_acknowledgements() {
     if [[ $witness_size ]]; then store_witness ''; fi
   fi
 }
-# A replica misses writes while it has no free block, or its write queue is 192 blocks above its limit
-# (replica_write.c). Nothing shows that later. This server may then have the only copy of those
-# writes, until it restarts with its files.
+# A replica misses writes while one of its files has only the reserved blocks left, or its write queue
+# is 192 blocks above its limit (replica_write.c). Nothing shows that later. This server may then have
+# the only copy of those writes, until it restarts with its files.
 check_replica() {
-  local available=100 queued=0
+  local available=100 queued=0 free=999999999 earlier=${free_before[$namespace]:-0}
   info "namespace/$namespace" || { failed=1; return; }
   get available data_avail_pct
-  while [[ $value =~ write_q=([1-9][0-9]{0,8})(.*) ]]; do
-    queued=$((queued + BASH_REMATCH[1])) value=${BASH_REMATCH[2]}
+  while [[ $value =~ (write_q|free_wblocks)=(0|[1-9][0-9]{0,8})(.*) ]]; do
+    value=${BASH_REMATCH[3]}
+    case ${BASH_REMATCH[1]} in
+      write_q) ((queued += BASH_REMATCH[2])) ;;
+      *) ((free = BASH_REMATCH[2] < free ? BASH_REMATCH[2] : free)) ;;
+    esac
   done
-  ((available <= 1 || queued >= 128)) && [[ ! -e __MISSED_WRITES_FILE__ ]] || return 0
+  free_before[$namespace]=$free
+  # At the present rate, the blocks could run out and be freed again before the next question.
+  if ((earlier > free)); then ((free -= earlier - free)); fi
+  ((available <= 1 || free <= __RESERVED_BLOCKS__ + 1 || queued >= 128)) &&
+    [[ ! -e __MISSED_WRITES_FILE__ ]] || return 0
   true > __MISSED_WRITES_FILE__
   each_namespace store_witness revoked
 }
 # guard HOST
 guard() {
   local failed
+  local -A free_before
   while kill -0 "$watcher"; do
-    failed=
-    connect "$1" "$__SERVICE_PORT_VARIABLE__" || failed=1
+    failed='' free_before=()
+    # An attempt to connect to the former address of a pod would hang for minutes.
+    ask "$1" && connect "$1" "$__SERVICE_PORT_VARIABLE__" || failed=1
     while [[ ! $failed ]] && kill -0 "$watcher"; do
       each_namespace check_replica
       [[ $failed ]] || read -r -t 1 <&3
@@ -319,16 +341,25 @@ inspect_files() {
 # Sets $witness to the one that counts. The pod's own is outdated if it has another key than the
 # operator's, as after a reverted edit.
 select_witness() {
-  load_witness
   why="another server may have missed writes"
-  [[ $witness != revoked ]] || return
+  [[ ! $revoked ]] || return
+  load_witness
   if [[ $offered_key && $offered_key != "$witness_key" ]]; then witness=$offered; return 0; fi
   why="no witness shows that the cluster was stable with this pod"
   [[ $witness_size ]]
 }
+# Sets $revoked to the paths with a revoked witness. An edit may have put another file first.
+find_revoked() {
+  local first
+  for first in $paths; do
+    load_witness
+    if [[ $witness == revoked ]]; then revoked+="$first "; fi
+  done
+}
 decide() {
-  local why used=()
+  local why used=() revoked=''
   inspect_files
+  find_revoked
   if ((${#used[@]} == 0)); then
     echo "$namespace" >> __EMPTIED_FILE__
   elif select_witness && lock_files && await_proof && empty_files; then
@@ -338,7 +369,7 @@ decide() {
     say "namespace $namespace keeps its records: $why"
   fi
   # The next server can get records that the members of either witness lack.
-  store_witness "${offered_key:+$POD_NAME $offered_key}"
+  for first in "$first" $revoked; do store_witness "${offered_key:+$POD_NAME $offered_key}"; done
 }
 # Sets $offered and $offered_key if the operator has a witness for this pod.
 read_offer() {

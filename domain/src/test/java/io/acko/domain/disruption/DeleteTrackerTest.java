@@ -118,6 +118,22 @@ class DeleteTrackerTest {
     assertThat(report()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void podsThatLostTheirVolumesUnobservedMayHaveStartedBefore(boolean isDepartureSeen) {
+    delete("demo-0-0", 1);
+    if (isDepartureSeen) {
+      cluster.without(POD).without("demo-0-2").reconcile();
+    }
+
+    replaceWithEmptyPod(cluster, POD);
+    replaceWithEmptyPod(cluster, "demo-0-2");
+    join();
+
+    assertThat(report().map(DeleteHistory.Report::pods))
+        .isEqualTo(isDepartureSeen ? Optional.empty() : Optional.of(pods("1 2")));
+  }
+
   @Test
   void eachRejoinOfARunningServerIsReported() {
     delete("demo-0-0", 1);

@@ -238,7 +238,13 @@ class SurplusScriptTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"data_avail_pct=0", "file[0].write_q=64;file[1].write_q=64"})
+  @ValueSource(
+      strings = {
+        "data_avail_pct=0",
+        // A small file is full although its reserved blocks count as available.
+        "data_avail_pct=33;file[0].free_wblocks=20;file[1].free_wblocks=8",
+        "file[0].write_q=64;file[1].write_q=64"
+      })
   @Tag("full")
   void watchKeepsAWitnessOnlyUntilAnotherServerMayHaveMissedWrites(String state) throws Exception {
     Process watch = start("watch");
@@ -346,6 +352,36 @@ class SurplusScriptTest {
     nodes.forEach(node -> node.set(WITHOUT_POD + ";min-cluster-size=1;" + state));
 
     assertThat(decide()).isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4094, empty", "4095, keeps"})
+  void keepsTheRecordsIfAnotherServerCannotStoreANewSet(int sets, String outcome) throws Exception {
+    leave();
+
+    nodes.getLast().values.put("sets/test", "ns=test:set=a b;".repeat(sets));
+
+    assertThat(decide()).isEqualTo(outcome);
+  }
+
+  @Test
+  void keepsTheRecordsIfAMigrationHasSkippedUnreadableOnes() throws Exception {
+    leave();
+
+    nodes.getLast().set("migrate_records_unreadable=1");
+
+    assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @Test
+  void revokedWitnessCountsOnceIfAnEditPutsAnotherFileFirst() throws Exception {
+    write(WITNESS, "revoked\n");
+    write("etc/aerospike.conf", conf("file %1$s/new.dat\nfile %1$s/test.dat"));
+    writeRestartWitness("demo-0-1");
+    nodes.forEach(node -> node.set(WITHOUT_POD));
+
+    assertThat(decide()).isEqualTo("keeps");
+    assertThat(storedWitness()).isEqualTo("demo-0-1 A0\n");
   }
 
   @Test

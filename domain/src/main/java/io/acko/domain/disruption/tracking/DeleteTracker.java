@@ -57,6 +57,9 @@ final class DeleteTracker {
   /** The pods whose running servers this observation first shows in the cluster again. */
   private final List<String> rejoined = new ArrayList<>();
 
+  /** The marked stores from which a server may have started unobserved, by pod name. */
+  private final SortedMap<String, Store> unseen = new TreeMap<>();
+
   private DeleteTracker(SafetyContext facts, NamespaceRecords records, KnownDeletes before) {
     this.facts = facts;
     this.records = records;
@@ -118,6 +121,7 @@ final class DeleteTracker {
       podsWithFiles().forEach(pod -> stores.computeIfAbsent(pod, this::storeAtDelete));
     }
     List.copyOf(stores.keySet()).forEach(pod -> followServer(pod, hasCountedDeletes));
+    unseen.putAll(UnseenStarts.of(facts, records, before.stores()));
     if (!counts.isEmpty() && stores.keySet().containsAll(podsWithFiles())) {
       counts.clear();
     }
@@ -329,14 +333,16 @@ final class DeleteTracker {
   }
 
   private Optional<Report> report() {
+    SortedMap<String, Store> loaded = new TreeMap<>(unseen);
+    started.forEach(pod -> loaded.put(pod, Objects.requireNonNull(stores.get(pod))));
     String identity =
         Stream.concat(
-                started.stream()
-                    .map(pod -> Objects.requireNonNull(stores.get(pod)).server())
+                loaded.values().stream()
+                    .map(Store::server)
                     .map(server -> server.pod().text() + " " + server.container().orElse("")),
                 rejoined.stream().flatMap(pod -> facts.observed().clusterKey(pod).known().stream()))
             .collect(Collectors.joining("\n"));
-    List<String> pods = Stream.concat(started.stream(), rejoined.stream()).toList();
+    List<String> pods = Stream.concat(loaded.keySet().stream(), rejoined.stream()).toList();
     return pods.isEmpty()
         ? Optional.empty()
         : Optional.of(new Report(List.of(records.name()), pods, JsonDigest.of(identity)));
