@@ -169,7 +169,7 @@ class SimulateCommandTest {
         .containsPattern("upgrade +none +WAITS")
         .containsIgnoringWhitespaces("even with almost empty storage")
         .doesNotContain("allow-data-loss=", "→")
-        .containsPattern("drain +none +LOSES DATA")
+        .containsPattern("drain +none +WAITS")
         .containsPattern("lost machine +none +LOSES DATA +[1-9]\\d* records lost");
   }
 

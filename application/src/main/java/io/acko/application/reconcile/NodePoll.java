@@ -61,7 +61,9 @@ public final class NodePoll {
     return !summary(now.withServiceSince(service, service.at()), reported).equals(summary);
   }
 
-  /** Returns the values whose change starts a reconcile. Client load alone changes none of them. */
+  /**
+   * Returns the values whose change starts a reconcile. Steady client load changes none of them.
+   */
   private static List<Object> summary(
       ObservedCluster observed, SortedMap<String, NamespaceStatus> reported) {
     return List.of(
@@ -82,6 +84,17 @@ public final class NodePoll {
         observed.aerospike().service().faults().stream()
             .map(fault -> List.of(fault.reason(), fault.pod(), fault.namespace()))
             .toList(),
+        emptyNamespacesOfOnlyNode(observed),
         NamespaceStatusCalculator.of(observed, reported));
+  }
+
+  /** The PDB allows the eviction of an empty single pod, and must close after its first write. */
+  private static List<Boolean> emptyNamespacesOfOnlyNode(ObservedCluster observed) {
+    return observed.aerospike().nodes().values().stream()
+        .filter(_ -> observed.aerospike().nodes().size() == 1)
+        .flatMap(node -> node.flatMap(AerospikeNodeInfo::namespaces).known().stream())
+        .flatMap(all -> all.values().stream())
+        .map(one -> one.objects().is(0L))
+        .toList();
   }
 }

@@ -2,6 +2,7 @@ package io.acko.domain.disruption;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.FullText;
 import io.acko.domain.TestCluster;
@@ -9,6 +10,7 @@ import io.acko.domain.disruption.checks.DisruptionGuard;
 import io.acko.domain.disruption.checks.EvictionChecks;
 import io.acko.domain.disruption.checks.SafetyResult;
 import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
@@ -116,14 +118,11 @@ class EvictionChecksTest {
   @ValueSource(strings = {NEAR_THRESHOLD, "effective_replication_factor=1", "objects=500"})
   void consentOrADeclaredCacheLetsTheDrainGoOn(String risk) {
     TestCluster cluster = reporting(TestCluster.stable(3), risk).withHistoryUpdated();
-    ClusterSpec cache =
-        ClusterSpec.read(
-            cluster.spec().document().overlaidBy(Doc.of("{lifecycle: {cacheNamespaces: [test]}}")));
 
     assertThat(checks(cluster).evictableMembers(1)).isZero();
     String refusal = checks(cluster).refusal().map(FullText::of).orElseThrow();
     assertThat(checks(cluster.copy().acceptOffer(refusal)).evictableMembers(1)).isOne();
-    assertThat(checks(cluster.withSpec(cache)).evictableMembers(1)).isOne();
+    assertThat(checks(cluster.withSpec(asCache(cluster.spec()))).evictableMembers(1)).isOne();
   }
 
   @Test
@@ -136,9 +135,64 @@ class EvictionChecksTest {
     assertThat(checks(cluster).evictableMembers(1)).isOne();
   }
 
+  @ParameterizedTest
+  @CsvSource({"1500, 0", "?, 0", "0, 1"})
+  void onlyPodInMemoryIsEvictableOnlyWhileItIsEmpty(String records, int evictable) {
+    TestCluster cluster = reporting(TestCluster.stable(1), "objects=" + records);
+
+    assertThat(checks(cluster).evictableMembers(1)).isEqualTo(evictable);
+    assertThat(checks(cluster).refusal().isEmpty()).isEqualTo(evictable == 1);
+  }
+
   @Test
-  void singleNodeStaysEvictable() {
-    assertThat(checks(TestCluster.stable(1)).evictableMembers(1)).isOne();
+  void onlyPodInMemoryIsEvictableWithConsentOrAsACache() {
+    TestCluster cluster = TestCluster.stable(1);
+    String refusal = checks(cluster).refusal().map(FullText::of).orElseThrow();
+
+    assertThat(refusal)
+        .contains(
+            "demo-0-0 has the only copy of namespace test",
+            "is not stored on a PVC",
+            "allow-data-loss=test:demo-0-0@",
+            "cacheNamespaces");
+    assertThat(checks(cluster.copy().acceptOffer(refusal)).evictableMembers(1)).isOne();
+    assertThat(checks(cluster.withSpec(asCache(cluster.spec()))).evictableMembers(1)).isOne();
+  }
+
+  /** An eviction does not pass through the operator, so it deletes no local PVC. */
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{}",
+        "{storage: {deleteLocalStorageOnRestart: true, localStorageClasses: [standard]}}"
+      })
+  void onlyPodOnAPvcIsEvictable(String settings) {
+    ClusterSpec spec =
+        ClusterSpec.read(Clusters.persistent(1).document().overlaidBy(Doc.of(settings)));
+
+    assertThat(checks(TestCluster.stable(spec, 1).withPvcs()).evictableMembers(1)).isOne();
+  }
+
+  @Test
+  void onlyPodThatIgnoresItsFilesIsNotEvictable() {
+    String spec =
+        JsonPrinter.print(Clusters.persistent(1).document())
+            .replace("\"filesize\"", "\"cold-start-empty\":true,\"filesize\"");
+    TestCluster cluster = TestCluster.stable(ClusterSpec.read(Doc.of(spec)), 1).withPvcs();
+
+    assertThat(checks(cluster).refusal().map(FullText::of).orElseThrow())
+        .contains("cold-start-empty");
+  }
+
+  @Test
+  void onlyPodIsNotEvictableWhileItsSuccessorWouldRepeatARecordEviction() {
+    TestCluster cluster =
+        reporting(
+            TestCluster.stable(Clusters.persistent(1), 1).withPvcs(),
+            "smd_evict_void_time=900000000");
+
+    assertThat(checks(cluster).refusal().map(FullText::of).orElseThrow())
+        .contains("allow-data-loss=test:evictions@");
   }
 
   @Test
@@ -159,6 +213,11 @@ class EvictionChecksTest {
     assertThat(checks(cluster.joined("C3")).allowsEvictingBrokenPods())
         .as("both replicas")
         .isFalse();
+  }
+
+  private static ClusterSpec asCache(ClusterSpec spec) {
+    return ClusterSpec.read(
+        spec.document().overlaidBy(Doc.of("{lifecycle: {cacheNamespaces: [test]}}")));
   }
 
   private static TestCluster reporting(TestCluster cluster, String statistics) {

@@ -6,15 +6,15 @@ import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.disruption.facts.MissingWrites;
+import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.facts.SuccessorStorage;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Obstacle;
+import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
-import io.acko.domain.state.storage.ClusterPvcs;
-import io.acko.domain.state.storage.NonPersistentNamespaces;
-import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.status.Disruption;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -114,7 +114,7 @@ public final class EvictionChecks {
   private Optional<FailedSafetyCheck> risk(int count) {
     List<String> members = context.members();
     if (members.size() <= 1) {
-      return members.stream().findFirst().flatMap(this::deletedPvcOfSingleNode);
+      return members.stream().findFirst().flatMap(this::lossOfOnlyCopy);
     }
     // Nodes that are still forming their first cluster report too few replicas, so the checks below
     // would fail. Such a cluster has no data yet, so only its planned replication factors are
@@ -151,27 +151,37 @@ public final class EvictionChecks {
   }
 
   /**
-   * Refuses the eviction of a cluster's only pod if its PVC is being deleted, because the
-   * persistent records would be lost. In all other cases that pod may be evicted, although it has
-   * the only copy. If that pod were always protected, its Kubernetes node could never be drained.
+   * Refuses the eviction of a cluster's only pod if its successor would lack some records. Downtime
+   * alone is no reason to refuse, because the Kubernetes node could then never be drained.
    */
-  private Optional<FailedSafetyCheck> deletedPvcOfSingleNode(String pod) {
-    List<Pvc> deleted = ClusterPvcs.of(context.observed()).beingDeleted(pod);
-    if (deleted.isEmpty()) {
+  private Optional<FailedSafetyCheck> lossOfOnlyCopy(String pod) {
+    if (context.neverFormed()) {
       return Optional.empty();
     }
-    Set<String> notPersistent =
-        NonPersistentNamespaces.causes(context.spec(), context.observed().names()).keySet();
+    SafetyContext eviction = context.evicting(List.of(pod));
+    SuccessorStorage successor = new SuccessorStorage(eviction, pod);
     SortedMap<String, String> risks = new TreeMap<>();
-    for (String name : ReplicationFactors.of(context.spec()).namespaces()) {
-      if (!notPersistent.contains(name)) {
-        risks.put(
-            name,
-            "%s has the only copy of namespace %s, and its PVC %s is being deleted"
-                .formatted(pod, name, deleted.getFirst().object().ref().name()));
+    for (String name : NamespaceFacts.names(context)) {
+      boolean isEmpty =
+          NamespaceFacts.values(context, name, ObservedNamespace::objects)
+              .anyMatch(count -> count == 0);
+      if (!isEmpty) {
+        successor
+            .lossOnEviction(name)
+            .ifPresent(
+                cause ->
+                    risks.put(
+                        name,
+                        "%s has the only copy of namespace %s, which would be lost because %s"
+                            .formatted(pod, name, cause)));
       }
     }
-    return unlessAccepted(risks, Loss.onlyOn(List.of(pod)));
+    return unlessAccepted(risks, Loss.onlyOn(List.of(pod)))
+        .or(
+            () ->
+                SafetyCheck.NO_RECORDS_EVICTED.run(eviction).stream()
+                    .findFirst()
+                    .map(one -> new FailedSafetyCheck(SafetyCheck.NO_RECORDS_EVICTED, one)));
   }
 
   /**

@@ -65,6 +65,26 @@ public record SuccessorStorage(SafetyContext context, String pod) {
   }
 
   /**
+   * Like {@link #loss}, for a pod eviction. An eviction deletes no local PVC, and the successor
+   * keeps the data files of this pod even if an edit of them is pending.
+   */
+  public Optional<String> lossOnEviction(String namespace) {
+    return present()
+        .flatMap(running -> NamespaceStorage.named(running, namespace))
+        .map(Stream::of)
+        .orElseGet(() -> Stream.concat(applied().stream(), desired().stream()))
+        .filter(storage -> storage.name().equals(namespace))
+        .flatMap(storage -> storage.lossOnRestart().stream())
+        .findFirst()
+        .map(NAMESPACE::concat)
+        .or(
+            () ->
+                deletedPvcs().stream()
+                    .findFirst()
+                    .map(pvc -> "PVC " + pvc.object().ref().name() + " is being deleted"));
+  }
+
+  /**
    * Returns whether the successor of a restarted pod reads the pod's files, unless its records are
    * surplus. This includes files on a {@code hostPath}, on which {@link #loss} does not rely.
    */

@@ -13,7 +13,7 @@ public final class ConvergenceOracle implements Oracle {
   private final SimulationEngine engine;
   private final ObjectStore store;
   private final OracleViolations violations;
-  private IntPredicate lacksRoom = _ -> false;
+  private IntPredicate isUnsafe = _ -> false;
   private long evaluatedVersion = -1;
   private Optional<String> difference = Optional.of("not evaluated yet");
 
@@ -25,14 +25,12 @@ public final class ConvergenceOracle implements Oracle {
   }
 
   /**
-   * Accepts a PDB that allows fewer pod evictions than desired, if the servers have no room for
-   * more.
+   * Adds a cause for which the PDB may allow fewer pod evictions than desired.
    *
-   * @param serversLackRoom whether the servers have too little room for a given number of pod
-   *     evictions
+   * @param cause whether a given number of pod evictions would lose records or stop writes
    */
-  public void allowRefusedDrainsWhile(IntPredicate serversLackRoom) {
-    lacksRoom = serversLackRoom;
+  public void allowRefusedDrainsWhile(IntPredicate cause) {
+    isUnsafe = isUnsafe.or(cause);
   }
 
   /** Advances time until the desired state is reached. Reports a violation on timeout. */
@@ -71,7 +69,7 @@ public final class ConvergenceOracle implements Oracle {
 
   private Optional<String> evaluate() {
     for (StoredObject cluster : store.list(Kinds.CLUSTER)) {
-      Optional<String> missing = new ExpectedState(store, cluster).firstDifference(lacksRoom);
+      Optional<String> missing = new ExpectedState(store, cluster).firstDifference(isUnsafe);
       if (missing.isPresent()) {
         return missing;
       }

@@ -17,7 +17,10 @@ public enum Exemption {
   /** The user allowed the data loss, followed advice that warns of it, or reused a stale PVC. */
   USER_CONSENT,
 
-  /** A drain evicted the only node, because the drain could never finish otherwise. */
+  /**
+   * A drain evicted the only node before the operator could close the PDB. The node had only just
+   * received its first records, or its PVC had only just been deleted.
+   */
   ONLY_NODE_EVICTED,
 
   /**

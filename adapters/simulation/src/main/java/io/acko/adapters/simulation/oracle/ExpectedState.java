@@ -127,15 +127,15 @@ final class ExpectedState {
   /**
    * Returns the first difference from the desired state, if any.
    *
-   * @param lacksRoom whether the servers have too little room for a given number of pod evictions
+   * @param isUnsafe whether a given number of pod evictions would lose records or stop writes
    */
-  Optional<String> firstDifference(IntPredicate lacksRoom) {
+  Optional<String> firstDifference(IntPredicate isUnsafe) {
     return resource()
         .or(this::objects)
         .or(this::network)
         .or(this::workload)
         .or(this::pods)
-        .or(() -> budget(lacksRoom))
+        .or(() -> budget(isUnsafe))
         .or(this::phase)
         .or(this::members);
   }
@@ -213,7 +213,7 @@ final class ExpectedState {
    * Returns a message if the PDB's limit differs from the desired limit without a valid reason. The
    * filters after the comparison each drop a case in which a different limit is correct.
    */
-  private Optional<String> budget(IntPredicate lacksRoom) {
+  private Optional<String> budget(IntPredicate isUnsafe) {
     Optional<Problem> refusal = cluster.clusterStatus().problem(Reason.EVICTION_WOULD_LOSE_DATA);
     String cause = refusal.map(problem -> ": " + problem.message()).orElse("");
 
@@ -230,9 +230,7 @@ final class ExpectedState {
                 most.asInteger()
                     .filter(
                         n ->
-                            n < tolerated
-                                && (n > 0 || refusal.isPresent())
-                                && lacksRoom.test(n + 1))
+                            n < tolerated && (n > 0 || refusal.isPresent()) && isUnsafe.test(n + 1))
                     .isEmpty())
         // With one replica on several nodes, every eviction loses writes.
         .filter(

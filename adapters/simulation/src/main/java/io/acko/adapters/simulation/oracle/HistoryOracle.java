@@ -45,6 +45,7 @@ public final class HistoryOracle implements Oracle, MeshListener {
   private final ExemptionOracle exemptions;
   private final OracleViolations violations;
   private final UserConsent consent;
+  private final OnlyCopy onlyCopy;
 
   private Optional<Incident> incident = Optional.empty();
 
@@ -85,12 +86,14 @@ public final class HistoryOracle implements Oracle, MeshListener {
       ObjectStore store,
       SimulatedAerospike aerospike,
       SimulatedClient client,
+      OnlyCopy onlyCopy,
       ExemptionOracle exemptions,
       OracleViolations violations) {
     this.engine = engine;
     this.store = store;
     this.aerospike = aerospike;
     this.client = client;
+    this.onlyCopy = onlyCopy;
     this.exemptions = exemptions;
     this.violations = violations;
     this.consent = new UserConsent(store, client.namespace());
@@ -130,8 +133,7 @@ public final class HistoryOracle implements Oracle, MeshListener {
     if (consent.coversRecordsOn(pod, hasLostReplicasByFault())) {
       return Optional.of(Exemption.USER_CONSENT);
     }
-    if (drain
-        && store.list(Kinds.STATEFUL_SET).stream().mapToInt(StoredObject::replicas).sum() == 1) {
+    if (drain && onlyCopy.isAtRiskUnnoticed()) {
       return Optional.of(Exemption.ONLY_NODE_EVICTED);
     }
     boolean unnoticed = drain ? !pdbClosedSinceFault : hasFaultAfterLastCheck(pod);

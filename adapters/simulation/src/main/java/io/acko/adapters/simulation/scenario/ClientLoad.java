@@ -69,7 +69,7 @@ public final class ClientLoad {
   }
 
   /** Writes records that are never rewritten, because a rewrite would hide a loss. */
-  void fill() {
+  public void fill() {
     for (int key = 0; key < keys; key++) {
       write("rest-" + key);
     }

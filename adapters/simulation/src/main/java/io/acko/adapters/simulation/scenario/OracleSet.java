@@ -32,6 +32,7 @@ import io.acko.adapters.simulation.oracle.NoDisruptionOnUnknownOracle;
 import io.acko.adapters.simulation.oracle.NoExceptionOracle;
 import io.acko.adapters.simulation.oracle.NoFalseAlarmOracle;
 import io.acko.adapters.simulation.oracle.OneDisruptionOracle;
+import io.acko.adapters.simulation.oracle.OnlyCopy;
 import io.acko.adapters.simulation.oracle.Oracle;
 import io.acko.adapters.simulation.oracle.OracleViolations;
 import io.acko.adapters.simulation.oracle.OutsideCauseOracle;
@@ -79,6 +80,7 @@ public final class OracleSet {
   private final ExemptionOracle exemptions;
   private final TemporarySettingsOracle temporarySettings;
   private final HolderTracker holders;
+  private final OnlyCopy onlyCopy;
   private final List<Oracle> all = new ArrayList<>();
 
   OracleSet(SimulationEnvironment env) {
@@ -95,7 +97,9 @@ public final class OracleSet {
     SimulationEngine engine = env.engine();
     ObjectStore store = env.kubernetes().store();
     violations = new OracleViolations(engine);
+    onlyCopy = add(env, new OnlyCopy(store, env.aerospike()));
     convergence = new ConvergenceOracle(engine, store, violations);
+    convergence.allowRefusedDrainsWhile(_ -> onlyCopy.isAtRisk());
     idempotence = new IdempotenceOracle(violations);
     ownership = new OwnershipOracle(store, violations);
     revert = new RevertOracle(violations);
@@ -206,6 +210,7 @@ public final class OracleSet {
             env.kubernetes().store(),
             env.aerospike(),
             client,
+            onlyCopy,
             exemptions,
             violations));
   }

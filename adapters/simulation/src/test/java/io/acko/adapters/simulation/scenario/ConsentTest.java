@@ -5,7 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
+import io.acko.adapters.simulation.kubernetes.EvictionApi;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.kubernetes.WriteResponse;
+import io.acko.adapters.simulation.oracle.ProblemText;
+import io.acko.application.reconcile.NodePoll;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Obstacle;
@@ -13,6 +19,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Headline;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
@@ -190,6 +197,50 @@ class ConsentTest {
 
     assertThat(cluster.status().problems().toString())
         .contains("accept the data loss", "allow-data-loss=test@");
+  }
+
+  @Test
+  void drainOfTheOnlyPodInMemoryWaitsForConsentEachTime() {
+    cluster.spec().size(1);
+    begin();
+    cluster.advance(NodePoll.INTERVAL.plusSeconds(2));
+    assertThat(drain()).isFalse();
+    assertThat(Headline.of(cluster.status()).state()).isEqualTo(Headline.State.HEALTHY);
+
+    String refusal =
+        ProblemText.withoutAction(
+            cluster.status().problem(Reason.EVICTION_WOULD_LOSE_DATA).orElseThrow());
+    String consent = refusal.replaceFirst("(?s).*allow-data-loss=([^@]+@\\w+).*", "$1");
+    env.user().annotate(DataLossOverride.ANNOTATION, consent);
+    cluster.advance(Duration.ofSeconds(5));
+    assertThat(drain()).isTrue();
+    cluster.advance(SETTLE_TIME);
+    assertThat(cluster.client().missing()).isPositive();
+    cluster.acceptDataLoss("test");
+    assertThat(cluster.status().problem(Reason.EVICTION_WOULD_LOSE_DATA)).as("empty").isEmpty();
+
+    cluster.writeRecords(40);
+    cluster.advance(SETTLE_TIME);
+    assertThat(drain()).as("the consent has expired").isFalse();
+  }
+
+  @Test
+  void oracleDetectsADrainThatErasesTheOnlyCopy() {
+    cluster.spec().size(1);
+    begin();
+    cluster.advance(SETTLE_TIME);
+    cluster.expectViolations("EvictionOracle");
+    env.operator().stop();
+    env.user().delete(ObjectKind.POD_DISRUPTION_BUDGET.kind(), "demo-pdb");
+
+    assertThat(
+            new EvictionApi(env.kubernetes().store())
+                .evict(StoreWriter.DRAIN, env.user().pods().getFirst().key(), WriteCondition.ANY))
+        .isInstanceOf(WriteResponse.Accepted.class);
+  }
+
+  private boolean drain() {
+    return new NodeFaults(env).drain(env.user().pods().getFirst());
   }
 
   private static ClusterStatus askingForConsent(ClusterStatus status) {

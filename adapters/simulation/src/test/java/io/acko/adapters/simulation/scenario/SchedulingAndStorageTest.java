@@ -157,6 +157,7 @@ class SchedulingAndStorageTest {
   void singleNodeIsNotEvictedWhileItsPvcIsBeingDeleted() {
     cluster.spec().size(1).replicationFactor(1).pvcs(true);
     create();
+    cluster.writeRecords(40);
 
     cluster.env().user().delete(Kinds.PVC, PVC);
     cluster.advance(Duration.ofSeconds(5));

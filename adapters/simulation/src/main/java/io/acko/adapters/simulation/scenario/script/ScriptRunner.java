@@ -100,6 +100,11 @@ public final class ScriptRunner {
     }
     List<ClientLoad> clients = script.writers().stream().map(this::client).toList();
     writeAndDelete(clients);
+    // The PDB protects a single pod only once the operator has seen that it has records.
+    if (env.user().pods().size() == 1) {
+      clients.forEach(ClientLoad::fill);
+      engine.run(USAGE_OBSERVED);
+    }
     if (script.fillPercent() > 0) {
       BulkFill.to(env, script.fillPercent());
       keepStartingEvictions();
