@@ -440,6 +440,14 @@ spec:
                   \ maxAgeDays are deleted from the store. The last good backup is\
                   \ never deleted. By default, all backups are kept."
                 properties:
+                  acceptMissingBins:
+                    description: "If true, a backup is good although it lacks the\
+                      \ bins that absctl cannot read, such as objects that a client\
+                      \ serialized. Every schedule of the cluster with this destination\
+                      \ must set it. Defaults to false: such a backup keeps its files,\
+                      \ but fails, replaces no earlier backup, and is restored only\
+                      \ if you select it."
+                    type: "boolean"
                   maxAgeDays:
                     description: "Age in days at which a backup is deleted."
                     format: "int32"

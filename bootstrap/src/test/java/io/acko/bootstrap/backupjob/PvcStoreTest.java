@@ -6,6 +6,7 @@ import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupId;
+import io.acko.domain.status.BackupSummary;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -62,15 +63,51 @@ class PvcStoreTest extends StoreContract {
   }
 
   @Test
-  void warnsOfWhatItCannotDeleteOrRead() throws Exception {
+  void warnsOfWhatItCannotDelete() throws Exception {
     String failed = "20251231T000000Z-nightly-0-0";
     runner.shell("mkdir -p %s; touch %1$sowner.shop_demo_nightly".formatted(remote(failed + "/")));
     runner.shell(
         "printf '#!/bin/sh\\n[ $1 != delete ] && exec %s \"$@\"' $(command -v rclone) >bin/rclone; chmod +x bin/rclone");
-    runner.variables.put("SAMPLE", "- N a\\n- I b 1\\n");
 
     assertThat(String.join("\n", backUp("nightly", 1).warnings()))
-        .contains(failed + " cannot be deleted", "lacks at least 1 bins of namespace test");
+        .contains(failed + " cannot be deleted");
+  }
+
+  /** Only two of these lines are nil bins. The others are parts of a string, a key or a name. */
+  @Test
+  void findsNilBinsInTheLastOfManyRecords() throws Exception {
+    String lines =
+        """
+        - S text 14 a\\0000
+        - N first
+        b
+        + k S 7 k
+        - N x
+        - S a\\\\ 1 7 v
+        - N y
+        - I a\\\\
+        - N\\\\ z 1
+        - N payload
+        - S empty 1\s
+
+        - N my\\\\ vector
+        """;
+    runner.variables.putAll(Map.of("SCANNED", "20000", "READ", "20000", "LAST_BINS", lines));
+
+    BackupSummary backup = ((JobResult.BinsMissing) attempt("nightly", 1)).backup();
+
+    assertThat(backup.warnings().getFirst())
+        .contains("lacks 2 bins of namespace test, such as \"payload\", \"my?vector\",");
+    assertThat(run(new JobTask.Find(Optional.of(backup.id()))))
+        .isEqualTo(new JobResult.Found(backup));
+  }
+
+  @Test
+  void backupWhoseBinsCannotBeCheckedIsRetried() throws Exception {
+    runner.variables.put("PRINT_ERROR", "timeout");
+
+    assertThat(failure(attempt("nightly", 1)))
+        .isEqualTo("TRANSIENT JobFailed: Cannot check the bins of namespace test: timeout");
   }
 
   @Test

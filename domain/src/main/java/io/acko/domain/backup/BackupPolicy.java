@@ -5,6 +5,8 @@ import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.backup.store.BackupHistory;
 import io.acko.domain.backup.store.BackupOrigin;
 import io.acko.domain.disruption.checks.BackupChecks;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.BackupResource;
@@ -115,7 +117,8 @@ final class BackupPolicy {
         cluster.uid(),
         noLossSince(cluster),
         RetentionPolicy.maxDropPercent(destination(), observed),
-        List.copyOf(cluster.spec().lifecycle().cacheNamespaces()));
+        List.copyOf(cluster.spec().lifecycle().cacheNamespaces()),
+        RetentionPolicy.acceptsMissingBins(destination(), observed));
   }
 
   /**
@@ -151,6 +154,9 @@ final class BackupPolicy {
   }
 
   private BackupPlan ended(JobResult result) {
+    if (result instanceof JobResult.BinsMissing(BackupSummary stored)) {
+      return lacksBins(stored.withLocation(destination().url(stored.id())));
+    }
     if (!(result instanceof JobResult.BackedUp(BackupSummary stored))) {
       return report(job.failed(result));
     }
@@ -158,6 +164,16 @@ final class BackupPolicy {
     String message = "Backed up " + summary.records() + " records to " + summary.location();
     return report(
         job.succeeded(BackupReason.BACKED_UP, message, summary.warnings()),
+        backup.status().withBackup(summary));
+  }
+
+  /** Fails the backup. Its status still names the files, so that a user can restore them. */
+  private BackupPlan lacksBins(BackupSummary summary) {
+    String message =
+        "%s. Its files are kept in %s"
+            .formatted(String.join(". ", summary.warnings()), summary.location());
+    return report(
+        job.failed(new Failure.Rejected(FailureReason.BINS_MISSING, message)),
         backup.status().withBackup(summary));
   }
 

@@ -303,6 +303,7 @@ final class RestorePolicy {
               .orElseGet(() -> report(waitingToCount("the cluster does not exist")));
       case JobResult.Failed _,
           JobResult.BackedUp _,
+          JobResult.BinsMissing _,
           JobResult.Listed _,
           JobResult.Described _,
           JobResult.Deleted _ ->

@@ -62,14 +62,30 @@ final class RetentionPolicy {
    * other, so the lowest value among the cluster's schedules for that store applies.
    */
   static int maxDropPercent(BackupDestination destination, BackupObservation observed) {
+    return retentions(destination, observed).stream()
+        .mapToInt(BackupScheduleSpec.Retention::maxRecordDropPercent)
+        .min()
+        .orElse(BackupScheduleSpec.DEFAULT_MAX_RECORD_DROP_PERCENT);
+  }
+
+  /**
+   * Returns whether a backup may lack bins. A good backup lets every schedule of the cluster delete
+   * backups in that store, so all of those schedules must accept it.
+   */
+  static boolean acceptsMissingBins(BackupDestination destination, BackupObservation observed) {
+    List<BackupScheduleSpec.Retention> all = retentions(destination, observed);
+    return !all.isEmpty() && all.stream().allMatch(BackupScheduleSpec.Retention::acceptMissingBins);
+  }
+
+  private static List<BackupScheduleSpec.Retention> retentions(
+      BackupDestination destination, BackupObservation observed) {
     Optional<String> store = Optional.of(destination.url());
     return observed
         .othersOfCluster(BackupResource.Schedule.class)
         .map(BackupResource.Schedule::spec)
         .filter(spec -> spec.backup().destination().map(BackupDestination::url).equals(store))
-        .mapToInt(spec -> spec.retention().maxRecordDropPercent())
-        .min()
-        .orElse(BackupScheduleSpec.DEFAULT_MAX_RECORD_DROP_PERCENT);
+        .map(BackupScheduleSpec::retention)
+        .toList();
   }
 
   /** Returns the backup that a person has confirmed. */

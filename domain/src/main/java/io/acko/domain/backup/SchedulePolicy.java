@@ -3,9 +3,11 @@ package io.acko.domain.backup;
 import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.BackupResource;
 import io.acko.domain.plan.Requeue;
+import io.acko.domain.reconcile.report.RemediationHints;
 import io.acko.domain.reconcile.report.ScheduleCommands;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.BackupKey;
@@ -15,6 +17,7 @@ import io.acko.domain.spec.BackupSpec;
 import io.acko.domain.spec.ShellWord;
 import io.acko.domain.status.BackupPhase;
 import io.acko.domain.status.BackupScheduleStatus;
+import io.acko.domain.status.BackupState;
 import io.acko.domain.status.UnconfirmedBackup;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,6 +123,7 @@ final class SchedulePolicy {
               List.of());
       case JobResult.Failed _,
           JobResult.BackedUp _,
+          JobResult.BinsMissing _,
           JobResult.Found _,
           JobResult.NoBackup _,
           JobResult.Described _,
@@ -296,11 +300,16 @@ final class SchedulePolicy {
    */
   private Stream<BackupResource.Backup> obsolete(List<BackupId> deleted) {
     return Stream.concat(
-        inPhase(BackupPhase.COMPLETED)
-            .filter(
-                backup ->
-                    backup.status().backup().filter(one -> deleted.contains(one.id())).isPresent()),
-        inPhase(BackupPhase.FAILED).toList().reversed().stream().skip(FAILED_KEPT));
+            inPhase(BackupPhase.COMPLETED, BackupPhase.FAILED)
+                .filter(
+                    backup ->
+                        backup
+                            .status()
+                            .backup()
+                            .filter(one -> deleted.contains(one.id()))
+                            .isPresent()),
+            inPhase(BackupPhase.FAILED).toList().reversed().stream().skip(FAILED_KEPT))
+        .distinct();
   }
 
   /** Returns the most serious problem of the schedule, which its conditions then show. */
@@ -388,6 +397,12 @@ final class SchedulePolicy {
   private String howToConfirm(UnconfirmedBackup backup) {
     if (backup.state().isUnreadable()) {
       return backup.describe() + ". No backup is deleted until you confirm a later one";
+    }
+    if (backup.state() == BackupState.BINS_MISSING) {
+      return backup.describe()
+          + ". No backup is deleted until a later one is good. "
+          + RemediationHints.forJob(
+              FailureReason.BINS_MISSING, schedule.spec().backup().destination());
     }
     return "%s. No backup is deleted. To get missing records back, although deleted records can return, run: %s, then take a new backup and read this status again. Only if %s has the right data, confirm that backup. To do so, run: %s"
         .formatted(

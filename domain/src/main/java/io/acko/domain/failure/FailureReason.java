@@ -238,6 +238,13 @@ public enum FailureReason implements ApiEnum {
       Subject.BACKUP,
       "a file of the backup is missing, is not listed in the manifest, or does not match its checksum; nothing was restored",
       "repair the file from a copy, or restore another backup by its ID, which acko backup list shows"),
+  /** The backup tool absctl wrote some bins as nil, and another attempt would do the same. */
+  BINS_MISSING(
+      "BinsMissing",
+      FailureKind.PERMANENT,
+      Subject.BACKUP,
+      "the backup lacks bins that absctl cannot read, such as objects that a client serialized; its files are kept, and are restored only if you select this backup",
+      "rewrite those bins as plain blobs, or accept their loss with spec.retention.acceptMissingBins: true in each of the cluster's schedules for this destination"),
   /**
    * A name from a backup or from a server is unsafe, because it would change the meaning of a
    * command or a path.

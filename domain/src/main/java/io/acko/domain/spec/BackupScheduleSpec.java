@@ -45,9 +45,14 @@ public record BackupScheduleSpec(
    * @param maxRecordDropPercent how far the number of records in an Aerospike namespace may drop,
    *     in percent of the number in an earlier backup. After a larger drop, the user must confirm
    *     the new backup
+   * @param acceptMissingBins whether a backup is good although it lacks bins that the backup tool
+   *     cannot read
    */
   public record Retention(
-      Optional<Integer> maxCount, Optional<Duration> maxAge, int maxRecordDropPercent) {}
+      Optional<Integer> maxCount,
+      Optional<Duration> maxAge,
+      int maxRecordDropPercent,
+      boolean acceptMissingBins) {}
 
   /** Parses a spec that has not been validated. */
   public static BackupScheduleSpec read(JsonObject spec) {
@@ -68,7 +73,8 @@ public record BackupScheduleSpec(
             retention
                 .integer("maxRecordDropPercent")
                 .filter(percent -> percent >= 0 && percent <= 100)
-                .orElse(DEFAULT_MAX_RECORD_DROP_PERCENT)),
+                .orElse(DEFAULT_MAX_RECORD_DROP_PERCENT),
+            retention.isTrue("acceptMissingBins")),
         spec);
   }
 }

@@ -11,11 +11,12 @@ public enum BackupState implements ApiEnum {
   GOOD("it is the first backup, its data follows from a good backup, or the user has confirmed it"),
   KEPT("it is the last good backup from before the number of records dropped and then recovered"),
   SUPERSEDED(
-      "a later backup was confirmed, or the number of records dropped in this backup and has since recovered"),
+      "a later backup was confirmed, or this backup lacked records or bins and a later backup is good again"),
   NEW_CLUSTER("the cluster was created again and has not restored the last good backup"),
   LOSS_REPORTED("the cluster may have lost records since the last good backup"),
   RECORDS_DROPPED(
       "a namespace has fewer records than in an earlier backup, and the drop exceeds the schedule's retention.maxRecordDropPercent"),
+  BINS_MISSING("it lacks bins that the backup tool absctl cannot read"),
   PREVIOUS_UNREADABLE("it must be compared with an earlier backup, which is unreadable or gone"),
   DIVERGED("its data follows from an older backup, and not from the backup that was confirmed"),
   DAMAGED("its manifest is missing or does not match its own checksum"),

@@ -107,7 +107,7 @@ class BackupHistoryPropertyTest {
    * @param data changes with each loss, and returns with a restore
    * @param losses the number of losses before it
    */
-  private record Truth(BackupId id, long records, int data, int losses) {}
+  private record Truth(BackupId id, long records, int data, int losses, boolean hasAllBins) {}
 
   private static final class RandomHistory {
     private final SplittableRandom random;
@@ -153,6 +153,7 @@ class BackupHistoryPropertyTest {
           case 18 -> backUpWithWrongClock();
           case 19 -> store.attempt(CLUSTER, SCHEDULE, Duration.ZERO);
           case 20 -> untouchable.add(backUp("manual"));
+          case 21, 22 -> store.missingBins = 1 - store.missingBins;
           default -> {}
         }
         if (random.nextInt(3) > 0) {
@@ -170,7 +171,7 @@ class BackupHistoryPropertyTest {
         outcomes.add("afterUnreadable");
         assertThat(store.state(id).isGood()).as("%s follows an unreadable backup", id).isFalse();
       }
-      taken.add(new Truth(id, records, data, losses));
+      taken.add(new Truth(id, records, data, losses, store.missingBins == 0));
       accepted = Optional.of(accepted.orElse(data));
       restored = false;
       return id;
@@ -202,6 +203,9 @@ class BackupHistoryPropertyTest {
         return;
       }
       Truth newest = taken.getLast();
+      if (!newest.hasAllBins()) {
+        return;
+      }
       assertThat(store.confirm(newest.id()).unconfirmed()).isEmpty();
       confirmed = newest.id().text();
       accepted = Optional.of(newest.data());
@@ -247,7 +251,9 @@ class BackupHistoryPropertyTest {
       boolean givenUp = deleted.id().text().compareTo(confirmed) < 0;
       boolean hasItsData =
           newer.data() == deleted.data() && 3 * newer.records() >= 2 * deleted.records();
-      return newer.id().compareTo(deleted.id()) > 0 && (givenUp || hasItsData);
+      return newer.id().compareTo(deleted.id()) > 0
+          && newer.hasAllBins()
+          && (givenUp || hasItsData);
     }
 
     /** A restore picks the accepted data, or fails for a reason in the cluster's own backups. */
@@ -257,6 +263,7 @@ class BackupHistoryPropertyTest {
           taken.stream().map(Truth::id).filter(unreadable::contains).toList();
       if (result instanceof JobResult.Found(var backup)) {
         outcomes.add("found");
+        assertThat(truth(backup.id()).hasAllBins()).isTrue();
         assertThat(accepted).contains(truth(backup.id()).data());
         assertThat(ownUnreadable).allMatch(id -> id.compareTo(backup.id()) < 0);
       } else if (result instanceof JobResult.Failed(var failure)) {

@@ -114,6 +114,26 @@ class RetentionPolicyTest {
         .isEqualTo(33);
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, backups, true", "false, backups, false", "true, unused, false"})
+  void everyScheduleOfAStoreMustAcceptMissingBins(boolean second, String claim, boolean accepted) {
+    BackupObservation observed =
+        observe(
+            BackupFixtures.backup("manual", BackupStatus.NONE), accepting(true), accepting(second));
+
+    assertThat(RetentionPolicy.acceptsMissingBins(new BackupDestination.Pvc(claim, ""), observed))
+        .isEqualTo(accepted);
+  }
+
+  private static BackupResource.Schedule accepting(boolean accepts) {
+    BackupResource.Schedule plain = schedule("demo", "backups", 33, BackupScheduleStatus.NONE);
+    JsonObject retention = Doc.of("{retention: {acceptMissingBins: " + accepts + "}}");
+    return new BackupResource.Schedule(
+        plain.metadata(),
+        BackupScheduleSpec.read(plain.spec().document().overlaidBy(retention)),
+        plain.status());
+  }
+
   @Test
   void scheduleWithAKeptBackupIsReadyAndNamesIt() {
     var status =

@@ -44,6 +44,8 @@ final class ScheduledStore {
   Instant now = Instant.parse("2026-01-01T00:00:00Z");
   int maxDropPercent = BackupScheduleSpec.DEFAULT_MAX_RECORD_DROP_PERCENT;
   List<String> caches = List.of();
+  boolean acceptsMissingBins;
+  long missingBins;
   JsonObject clusterSpec = JsonObject.EMPTY;
 
   private Uid uid = new Uid("first");
@@ -64,7 +66,7 @@ final class ScheduledStore {
 
   BackupId backUp(ClusterKey cluster, String owner, Duration clockError, long records) {
     BackupId id = attempt(cluster, owner, clockError);
-    apply(decisions(cluster).complete(task(), id, data(records, CHECKSUMS)));
+    apply(decisions(cluster).complete(task(), id, data(records, missingBins, CHECKSUMS)));
     return id;
   }
 
@@ -83,16 +85,20 @@ final class ScheduledStore {
         now,
         new JobTask.Servers(List.of(), "A1B2", "aerospike:ce-8.1.1.1"),
         List.of("test"),
-        new BackupOrigin(uid, noLossSince, maxDropPercent, caches),
+        new BackupOrigin(uid, noLossSince, maxDropPercent, caches, acceptsMissingBins),
         restore,
         clusterSpec);
   }
 
   static BackupData data(long records, Map<String, String> checksums) {
+    return data(records, /* missingBins= */ 0, checksums);
+  }
+
+  private static BackupData data(long records, long missingBins, Map<String, String> checksums) {
     return new BackupData(
         "8.1.1.1",
         13,
-        List.of(new BackupData.Namespace("test", records, 1, 3, 2, 9_000_000_000L)),
+        List.of(new BackupData.Namespace("test", records, 1, 3, 2, 9_000_000_000L, missingBins)),
         "ns=test:indexname=by \"ü\"",
         new TreeMap<>(checksums),
         List.of());
@@ -124,7 +130,8 @@ final class ScheduledStore {
   JobResult.Listed retain(int maxCount) {
     JobResult.Listed listed = list(Optional.empty());
     var retention =
-        new BackupScheduleSpec.Retention(Optional.of(maxCount), Optional.empty(), maxDropPercent);
+        new BackupScheduleSpec.Retention(
+            Optional.of(maxCount), Optional.empty(), maxDropPercent, acceptsMissingBins);
     List<BackupId> selected = RetentionPolicy.select(retention, listed, now);
     if (!selected.isEmpty()) {
       delete(selected);

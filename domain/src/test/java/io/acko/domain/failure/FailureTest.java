@@ -20,6 +20,7 @@ class FailureTest {
             FailureReason.INVALID_SPEC,
             FailureReason.REJECTED_BY_API_SERVER,
             FailureReason.REJECTED_BY_AEROSPIKE,
+            FailureReason.BINS_MISSING,
             FailureReason.INVALID_NAME,
             FailureReason.NAMESPACE_NOT_EMPTY,
             FailureReason.CLUSTER_DELETED,

@@ -55,6 +55,21 @@ final class AbsctlConfig {
     return text("backup", files, withRates().put("compact", true));
   }
 
+  /**
+   * Returns the configuration that prints the records of a namespace uncompressed, for {@link
+   * NilBins}. Binary values stay in base64, so that only strings can contain a line break.
+   */
+  String binCheck(String namespace) {
+    JsonObject options =
+        withRates()
+            .put("namespace", namespace)
+            .put("output-file", "-")
+            .put("no-indexes", true)
+            .put("no-udfs", true)
+            .build();
+    return common() + line("backup", options);
+  }
+
   /** Returns the configuration for a run that validates the files, and writes nothing. */
   String validation(Files files) {
     return text("restore", files, JsonObject.build().put("validate", true));

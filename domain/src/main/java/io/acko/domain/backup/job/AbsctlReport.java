@@ -18,6 +18,7 @@ record AbsctlReport(JsonObject fields) {
    */
   enum Run {
     BACKUP("backup", "files-written", "bytes-written", "s-index-read"),
+    BIN_CHECK("bin-check"),
     VALIDATION("validation", "s-index-read"),
     DEFINITIONS("definitions", "s-index-read"),
     RESTORE(

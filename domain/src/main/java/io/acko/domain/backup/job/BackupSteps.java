@@ -9,7 +9,6 @@ import io.acko.domain.backup.store.StoreOperation;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.spec.BackupId;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,12 +20,6 @@ import java.util.regex.Pattern;
  * backup is complete.
  */
 final class BackupSteps {
-  /**
-   * {@code back-up.sh} examines a sample of the records. It writes this line for each bin that
-   * absctl could not read.
-   */
-  private static final String NIL_BIN = "- N";
-
   /** A name in the answer to {@code udf-list}. */
   private static final Pattern UDF_NAME = Pattern.compile("filename=([^;]*),hash=");
 
@@ -66,6 +59,7 @@ final class BackupSteps {
     for (String namespace : task.namespaces()) {
       AbsctlConfig.Files files = AbsctlConfig.Files.of(id, namespace);
       plan.put(Run.BACKUP.file(namespace), absctl.backup(files));
+      plan.put(Run.BIN_CHECK.file(namespace), absctl.binCheck(namespace));
       plan.put(Run.VALIDATION.file(namespace), absctl.validation(files));
     }
     return JobPlan.next(plan);
@@ -98,6 +92,13 @@ final class BackupSteps {
       if (dataBytes instanceof Reading.Unknown<Long>(String why)) {
         return failed("A node does not report the size of namespace " + name + ": " + why);
       }
+      Optional<NilBins> nilBins =
+          written.records() == 0 ? Optional.of(NilBins.NONE) : NilBins.of(facts, name);
+      if (nilBins.isEmpty()) {
+        return failed(
+            "The bins of namespace %s could not be checked; check spec.job.absctlImage"
+                .formatted(name));
+      }
       namespaces.add(
           new BackupData.Namespace(
               name,
@@ -105,9 +106,10 @@ final class BackupSteps {
               written.indexes(),
               written.udfs(),
               files,
-              dataBytes.known().orElseThrow()));
+              dataBytes.known().orElseThrow(),
+              nilBins.get().count()));
       sizeBytes += report.get().count("bytes-written");
-      sampleWarning(name, written.records()).ifPresent(warnings::add);
+      nilBins.get().warning(name).ifPresent(warnings::add);
     }
     // The manifest stores the index definitions. A restore builds its commands from them, in the
     // syntax of the server version to which it restores.
@@ -154,20 +156,6 @@ final class BackupSteps {
   private static Reading<Long> shareOfOneReplica(InfoFields node) {
     return node.count("effective_replication_factor")
         .flatMap(factor -> node.count("data_used_bytes").map(used -> used / Math.max(1, factor)));
-  }
-
-  private Optional<String> sampleWarning(String namespace, long records) {
-    List<String> sample = facts.lines("samples/" + namespace);
-    if (sample.isEmpty() && records > 0) {
-      return Optional.of("Namespace " + namespace + " could not be checked for serialized objects");
-    }
-    int dropped = Collections.frequency(sample, NIL_BIN);
-    if (dropped == 0) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        "The backup lacks at least %d bins of namespace %s, because absctl cannot read objects that a client serialized"
-            .formatted(dropped, namespace));
   }
 
   /**

@@ -44,6 +44,7 @@ public final class JobReport {
   public static String text(JobResult result) {
     return switch (result) {
       case JobResult.BackedUp(var backup) -> print("BackedUp", withBackup(backup));
+      case JobResult.BinsMissing(var backup) -> print("BinsMissing", withBackup(backup));
       case JobResult.Found(var backup) -> print("Found", withBackup(backup));
       case JobResult.NoBackup _ -> print("NoBackup", JsonObject.build());
       case JobResult.Restored(var namespaces, var warnings) ->
@@ -108,6 +109,7 @@ public final class JobReport {
   private static JobResult success(JsonObject report) {
     return switch (field(report, "result")) {
       case "BackedUp" -> new JobResult.BackedUp(backup(report.map("backup")));
+      case "BinsMissing" -> new JobResult.BinsMissing(backup(report.map("backup")));
       case "Found" -> new JobResult.Found(backup(report.map("backup")));
       case "NoBackup" -> new JobResult.NoBackup();
       case "Restored" ->

@@ -37,7 +37,7 @@ public record JobRequest(
    * the request, the facts or the plan. The CLI and the image that it runs can have different
    * versions.
    */
-  private static final int FORMAT = 1;
+  private static final int FORMAT = 2;
 
   /** The parallelism and rate limits of absctl. A rate of 0 means no limit. */
   public record Rates(int parallel, int recordsPerSecond, int bandwidthMiBPerSecond) {}
@@ -140,6 +140,7 @@ public record JobRequest(
               .put("noLossSince", backup.origin().noLossSince().toString())
               .put("maxDropPercent", backup.origin().maxDropPercent())
               .put("caches", JsonArray.ofTexts(backup.origin().caches()))
+              .put("acceptsMissingBins", backup.origin().acceptsMissingBins())
               .putText("restored", backup.restore().map(one -> one.backup().text()))
               .putText("restoredAt", backup.restore().map(one -> one.startedAt().toString()))
               .put("clusterSpec", StoreDecisions.withoutEnvValues("", backup.clusterSpec()));
@@ -179,7 +180,8 @@ public record JobRequest(
                   new Uid(required(json, "clusterUid")),
                   time(json, "noLossSince"),
                   number(json, "maxDropPercent"),
-                  json.list("caches").texts()),
+                  json.list("caches").texts(),
+                  json.isTrue("acceptsMissingBins")),
               id(json, "restored")
                   .map(id -> new BackupHistory.Restore(id, time(json, "restoredAt"))),
               json.map("clusterSpec"));

@@ -13,6 +13,9 @@ public sealed interface JobResult {
   /** The files are validated and the manifest is in the store. */
   record BackedUp(BackupSummary backup) implements JobResult {}
 
+  /** Like {@link BackedUp}, but the backup lacks bins whose loss the user has not accepted. */
+  record BinsMissing(BackupSummary backup) implements JobResult {}
+
   /** The manifest was read. The files have not been verified yet. */
   record Found(BackupSummary backup) implements JobResult {}
 

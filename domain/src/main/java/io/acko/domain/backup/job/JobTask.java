@@ -36,7 +36,7 @@ public sealed interface JobTask {
 
   /**
    * Backs up namespaces into a new directory, validates the files and writes the manifest. Ends
-   * with {@link JobResult.BackedUp}.
+   * with {@link JobResult.BackedUp} or {@link JobResult.BinsMissing}.
    *
    * @param backupName the name of the AerospikeBackup
    * @param scheduleName the schedule whose retention may delete the backup

@@ -18,6 +18,7 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.BackupState;
+import io.acko.domain.status.BackupSummary;
 import io.acko.domain.status.UnconfirmedBackup;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -103,12 +104,15 @@ public final class StoreDecisions {
         lineage.state().isGood()
             ? List.of()
             : List.of(warning(new UnconfirmedBackup(id, lineage.state())));
+    BackupSummary summary = data.summary(id, warnings);
     return new Decision(
         List.of(
             new StoreOperation.WriteFile(
                 StoreLayout.path(id, StoreLayout.MANIFEST), manifest.print(id)),
             marker(id, StoreLayout.COMPLETE)),
-        new JobResult.BackedUp(data.summary(id, warnings)));
+        task.origin().lacksBins(data)
+            ? new JobResult.BinsMissing(summary)
+            : new JobResult.BackedUp(summary));
   }
 
   private static JsonObject source(JobTask.Backup task) {
@@ -160,10 +164,18 @@ public final class StoreDecisions {
     if (all.isEmpty()) {
       return new JobResult.NoBackup();
     }
+    StoredBackup newest = all.getLast();
     return failed(
         FailureReason.BACKUP_NOT_FOUND,
-        "%s has no good backup of cluster %s. To restore another backup, set backupId; the newest is %s of cluster %s"
-            .formatted(url, cluster, all.getLast().id(), clusterOf(all.getLast())));
+        "%s has no good backup of cluster %s. To restore another backup, set backupId; the newest is %s of cluster %s%s"
+            .formatted(
+                url,
+                cluster,
+                newest.id(),
+                clusterOf(newest),
+                newest.state() == BackupState.BINS_MISSING
+                    ? ", but " + newest.state().cause()
+                    : ""));
   }
 
   private JobResult find(BackupId id, List<String> warnings) {

@@ -39,9 +39,17 @@ public record BackupData(
    * The counts of one namespace.
    *
    * @param dataBytes the storage that one replica of the records used in the cluster
+   * @param missingBins how many bins the backup tool could not read. It is 0 in a backup of release
+   *     0.1.0, which did not count them
    */
   public record Namespace(
-      String name, long records, long indexes, long udfs, long files, long dataBytes) {}
+      String name,
+      long records,
+      long indexes,
+      long udfs,
+      long files,
+      long dataBytes,
+      long missingBins) {}
 
   public BackupData {
     namespaces = List.copyOf(namespaces);

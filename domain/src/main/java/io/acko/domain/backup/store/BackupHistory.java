@@ -23,6 +23,9 @@ import java.util.stream.Stream;
  * far fewer records. The user can <em>confirm</em> a backup that is not good, and so declare that
  * its data is right. {@link BackupState} lists all states.
  *
+ * <p>A backup that lacks bins is not good either, and no confirmation changes that. Its lineage
+ * still says whether the cluster has lost data, so a later backup with all bins can be good.
+ *
  * <p>If a backup is unreadable and its cluster is unknown, it is included in the history of every
  * cluster.
  */
@@ -98,11 +101,24 @@ public final class BackupHistory {
         .collect(Collectors.toSet());
   }
 
-  /**
-   * Returns the current state of a backup. It can differ from the stored state if the user has
-   * since confirmed a backup, or if the number of records has recovered from a drop.
-   */
+  /** Returns the current state of a backup. */
   private BackupState state(StoredBackup backup, Set<BackupId> kept, Set<BackupId> superseded) {
+    if (!backup.lacksBins()) {
+      return stateByLineage(backup, kept, superseded);
+    }
+    if (superseded.contains(backup.id()) || isSettled(backup.id())) {
+      return BackupState.SUPERSEDED;
+    }
+    BackupState byLineage = stateByLineage(backup, kept, superseded);
+    return byLineage.isGood() ? BackupState.BINS_MISSING : byLineage;
+  }
+
+  /**
+   * Returns the state of a backup that has all its bins. It can differ from the stored state if the
+   * user has since confirmed a backup, or if the number of records has recovered from a drop.
+   */
+  private BackupState stateByLineage(
+      StoredBackup backup, Set<BackupId> kept, Set<BackupId> superseded) {
     BackupState stored = backup.state();
     if (stored.isUnreadable()) {
       return stored;
@@ -190,8 +206,32 @@ public final class BackupHistory {
       lastGood().map(StoredBackup::id).ifPresent(kept::add);
       superseded.addAll(dip.reversed());
     }
+    if (state.isGood() && !origin.lacksBins(data)) {
+      superseded.addAll(withoutBins(previous.map(StoredBackup::id)));
+    }
     return new BackupLineage(
         state, line, previous.map(StoredBackup::id), confirmed, kept, superseded);
+  }
+
+  /**
+   * Returns the consecutive backups up to {@code last} that lack bins, newest first. The list ends
+   * at a loss or a drop in records, because the backup before it may be the last with those
+   * records.
+   */
+  private List<BackupId> withoutBins(Optional<BackupId> last) {
+    List<BackupId> chain = new ArrayList<>();
+    Optional<BackupId> next = last;
+    for (StoredBackup one : past.reversed()) {
+      if (next.equals(Optional.of(one.id())) && one.state() == BackupState.BINS_MISSING) {
+        chain.add(one.id());
+        next =
+            one.manifest()
+                .map(BackupManifest::lineage)
+                .filter(lineage -> lineage.state().isGood())
+                .flatMap(BackupLineage::previous);
+      }
+    }
+    return chain;
   }
 
   /** Returns the latest consecutive backups that have too few records, newest first. */
@@ -278,10 +318,15 @@ public final class BackupHistory {
 
   /**
    * Returns whether a good backup can follow a backup in this state without any action by the user.
-   * Of the states that are not good, only a drop in records can end by itself.
+   * Of the states that are not good, only missing bins and a drop in records can end by themselves.
    */
   private static boolean isUninterrupted(BackupState state) {
-    return state.isGood() || state == BackupState.RECORDS_DROPPED;
+    return hasGoodLineage(state) || state == BackupState.RECORDS_DROPPED;
+  }
+
+  /** Returns whether nothing indicates that the cluster had lost data before this backup. */
+  private static boolean hasGoodLineage(BackupState state) {
+    return state.isGood() || state == BackupState.BINS_MISSING;
   }
 
   /**
@@ -330,8 +375,8 @@ public final class BackupHistory {
       return List.of();
     }
     List<StoredBackup> good =
-        state.isGood()
-            ? from.stream().filter(one -> one.state().isGood()).toList()
+        hasGoodLineage(state)
+            ? from.stream().filter(one -> hasGoodLineage(one.state())).toList()
             : continuation(from);
     return good.reversed().stream()
         .<StoreOperation>map(

@@ -21,7 +21,8 @@ import java.util.Optional;
  * @param confirmed the newest backup that a person had confirmed when this backup was made
  * @param kept the last good backup before each temporary drop in the number of records. Retention
  *     keeps these backups until the user confirms a later one
- * @param superseded the backups that were made during those drops
+ * @param superseded the backups that were made during those drops, and the backups that lack bins
+ *     and were followed by a good one
  */
 public record BackupLineage(
     BackupState state,

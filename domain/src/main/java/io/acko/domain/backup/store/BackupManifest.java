@@ -13,6 +13,7 @@ import io.acko.domain.spec.Uid;
 import io.acko.domain.status.BackupState;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 
 /**
  * The file {@code manifest.json}, which describes a backup and marks it as complete.
@@ -99,6 +100,9 @@ public record BackupManifest(
         .put("noLossSince", origin.noLossSince().toString())
         .put("maxRecordDropPercent", origin.maxDropPercent())
         .put("cacheNamespaces", JsonArray.ofTexts(origin.caches()))
+        .put(
+            "acceptMissingBins",
+            Optional.of(JsonValue.of(true)).filter(_ -> origin.acceptsMissingBins()))
         .build();
   }
 
@@ -125,6 +129,9 @@ public record BackupManifest(
         .put("udfs", namespace.udfs())
         .put("files", namespace.files())
         .put("dataBytes", namespace.dataBytes())
+        .put(
+            "missingBins",
+            Optional.of(namespace.missingBins()).filter(count -> count > 0).map(JsonValue::of))
         .build();
   }
 
@@ -145,7 +152,8 @@ public record BackupManifest(
             new Uid(text(cluster, "uid")),
             Timestamps.parse(text(cluster, "noLossSince")).orElseThrow(),
             cluster.integer("maxRecordDropPercent").orElseThrow(),
-            cluster.list("cacheNamespaces").texts()),
+            cluster.list("cacheNamespaces").texts(),
+            cluster.isTrue("acceptMissingBins")),
         new BackupLineage(
             lineage.choice("state", BackupState.values()).orElseThrow(),
             text(lineage, "line"),
@@ -163,7 +171,8 @@ public record BackupManifest(
         number(entry, "indexes"),
         number(entry, "udfs"),
         number(entry, "files"),
-        number(entry, "dataBytes"));
+        number(entry, "dataBytes"),
+        entry.text("missingBins").map(Long::parseLong).orElse(0L));
   }
 
   private static BackupId id(String text) {

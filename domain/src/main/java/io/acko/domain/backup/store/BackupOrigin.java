@@ -14,13 +14,26 @@ import java.util.List;
  *     changes this time
  * @param maxDropPercent the largest tolerated drop in a namespace's record count, in percent. With
  *     33, a namespace that had 100 records in an earlier backup must still have at least 67
- * @param caches the namespaces whose number of records may drop without limit
+ * @param caches the namespaces whose number of records may drop without limit, and which may lack
+ *     bins
+ * @param acceptsMissingBins whether the user accepts a backup that lacks bins
  */
 public record BackupOrigin(
-    Uid clusterUid, Instant noLossSince, int maxDropPercent, List<String> caches) {
+    Uid clusterUid,
+    Instant noLossSince,
+    int maxDropPercent,
+    List<String> caches,
+    boolean acceptsMissingBins) {
 
   public BackupOrigin {
     caches = List.copyOf(caches);
+  }
+
+  /** Returns whether a backup lacks bins whose loss the user has not accepted. */
+  public boolean lacksBins(BackupData data) {
+    return !acceptsMissingBins
+        && data.namespaces().stream()
+            .anyMatch(one -> one.missingBins() > 0 && !caches.contains(one.name()));
   }
 
   /** Returns whether a namespace has lost more records than is tolerated. */

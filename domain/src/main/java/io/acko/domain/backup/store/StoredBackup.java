@@ -68,6 +68,13 @@ public record StoredBackup(
     return id.startedAt().isAfter(now.plus(CLOCK_SKEW));
   }
 
+  /**
+   * Returns whether the backup lacks bins whose loss the user had not accepted when it was made.
+   */
+  boolean lacksBins() {
+    return manifest.filter(one -> one.origin().lacksBins(one.data())).isPresent();
+  }
+
   StoredBackup withState(BackupState other) {
     return new StoredBackup(id, cluster, other, manifest, confirmed);
   }

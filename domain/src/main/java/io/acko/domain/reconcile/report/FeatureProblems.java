@@ -205,6 +205,10 @@ final class FeatureProblems {
                 schedule
                     .status()
                     .unconfirmed()
+                    // The problem of the failed backup already names the missing bins.
+                    .filter(
+                        one ->
+                            one.state() != BackupState.BINS_MISSING || backup(observed).isEmpty())
                     .map(one -> unconfirmedBackup(schedule, one))
                     .stream())
         .findFirst();
@@ -222,6 +226,11 @@ final class FeatureProblems {
   private static Advice adviceFor(BackupResource.Schedule schedule, UnconfirmedBackup backup) {
     if (backup.state().isUnreadable()) {
       return Advice.of("take a new backup, and then confirm that backup");
+    }
+    if (backup.state() == BackupState.BINS_MISSING) {
+      return Advice.of(
+          StoreAdvice.of(FailureReason.BINS_MISSING, schedule.spec().backup().destination())
+              + ", then back up again");
     }
     Advice advice =
         Advice.of(

@@ -1,6 +1,7 @@
 package io.acko.domain.backup.job;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.HostileText;
@@ -45,7 +46,12 @@ class JobStepTest {
           NOW,
           SERVERS,
           List.of("test"),
-          new BackupOrigin(new Uid("first"), Instant.EPOCH, 20, List.of("cache")),
+          new BackupOrigin(
+              new Uid("first"),
+              Instant.EPOCH,
+              20,
+              List.of("cache"),
+              /* acceptsMissingBins= */ false),
           Optional.of(new BackupHistory.Restore(SampleJobs.ID, Instant.EPOCH)),
           JsonObject.of("note", "a \"$(b)\""));
   private static final String READ = "{\"records-read\":5,\"s-index-read\":2,\"udf-read\":1";
@@ -53,20 +59,29 @@ class JobStepTest {
   private final Map<String, String> facts =
       new HashMap<>(
           Map.of(
-              "listing", "",
-              "backup/test", READ + ",\"files-written\":1,\"bytes-written\":9}",
-              "validation/test", READ + "}",
+              "listing",
+              "",
+              "backup/test",
+              READ + ",\"files-written\":1,\"bytes-written\":9}",
+              "validation/test",
+              READ + "}",
               "restore/test",
-                  READ
-                      + ",\"inserted-records\":5,\"expired-records\":0,\"existed-records\":0,\"ignored-records\":0,\"skipped-records\":0}",
-              "samples/test", "Ver\n",
-              "namespaces/test", "effective_replication_factor=2;data_used_bytes=80\n",
-              "build", "8.1.2.0\n",
+              READ
+                  + ",\"inserted-records\":5,\"expired-records\":0,\"existed-records\":0,\"ignored-records\":0,\"skipped-records\":0}",
+              "bin-check/test",
+              READ + "}",
+              "nil-bins/test",
+              "5 0\n",
+              "namespaces/test",
+              "effective_replication_factor=2;data_used_bytes=80\n",
+              "build",
+              "8.1.2.0\n",
               "indexes",
-                  "ns=test:indexname=a:set=items:bin=x:y:type=numeric:indextype=list:context=null:exp=null:state=RW;"
-                      + "ns=test:indexname=b:set=NULL:bin=v:type=string:indextype=default:context=kiEB:state=RW;"
-                      + "ns=other:indexname=c:set=items:bin=v:type=numeric:indextype=default:context=null:state=RW\n",
-              "checksums", "a".repeat(64) + "  test/0_test_1.asb\n"));
+              "ns=test:indexname=a:set=items:bin=x:y:type=numeric:indextype=list:context=null:exp=null:state=RW;"
+                  + "ns=test:indexname=b:set=NULL:bin=v:type=string:indextype=default:context=kiEB:state=RW;"
+                  + "ns=other:indexname=c:set=items:bin=v:type=numeric:indextype=default:context=null:state=RW\n",
+              "checksums",
+              "a".repeat(64) + "  test/0_test_1.asb\n"));
 
   private String head = "Version 3.1\n* u L a.lua 1 x\n";
 
@@ -115,7 +130,7 @@ class JobStepTest {
 
   @Test
   void requestOfAnotherVersionFails() {
-    String request = request(SampleJobs.S3, BACKUP).text().replace("\"format\":1", "\"format\":2");
+    String request = request(SampleJobs.S3, BACKUP).text().replace("\"format\":2", "\"format\":1");
 
     JobPlan plan =
         JobStep.run("plan-backup", Map.of(JobRequest.VARIABLE, request), facts, _ -> head, NOW);
@@ -157,6 +172,7 @@ class JobStepTest {
     assertThat(JobReport.parseSuccess(JobReport.text(listed))).contains(listed);
     assertThat(JobReport.text(restored)).contains("more warnings");
     assertFits(BACKUP, new JobResult.BackedUp(summary));
+    assertFits(BACKUP, new JobResult.BinsMissing(summary));
     assertFits(backUpAndRestore(ExistingRecords.FAIL), restored);
     assertFits(new JobTask.ListBackups("nightly", Optional.of(id)), listed);
     assertFits(new JobTask.Describe(Optional.empty(), Optional.of(id)), described);
@@ -186,6 +202,9 @@ class JobStepTest {
   @CsvSource({
     "backup/test, {}, absctlImage",
     "validation/test, '', absctlImage",
+    "bin-check/test, '', could not be checked",
+    "nil-bins/test, '', could not be checked",
+    "nil-bins/test, 4 0, could not be checked",
     "namespaces/test, objects=1, is missing",
     "indexes, ERROR:4:no, does not list its indexes"
   })
@@ -199,11 +218,16 @@ class JobStepTest {
   }
 
   @Test
-  void emptySampleIsAWarning() {
-    facts.put("samples/test", "");
+  void backupThatLacksBinsKeepsItsFilesAndNamesTheBins() {
+    facts.put("nil-bins/test", "5 3\npayload\nvector\n");
 
-    assertThat(run(JobStep.JUDGE_BACKUP, BACKUP).files().get("result"))
-        .contains("could not be checked");
+    JobPlan plan = run(JobStep.JUDGE_BACKUP, BACKUP);
+
+    assertThat(plan.files().get("changes")).startsWith("write-manifest " + SampleJobs.ID);
+    JobResult result =
+        JobReport.parseSuccess(requireNonNull(plan.files().get("result"))).orElseThrow();
+    assertThat(((JobResult.BinsMissing) result).backup().warnings().getFirst())
+        .contains("lacks 3 bins of namespace test", "\"payload\", \"vector\"");
   }
 
   @ParameterizedTest

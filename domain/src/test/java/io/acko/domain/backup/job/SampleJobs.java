@@ -28,7 +28,8 @@ public final class SampleJobs {
   public static final BackupDestination PVC = new BackupDestination.Pvc("backups", "");
 
   public static final BackupOrigin ORIGIN =
-      new BackupOrigin(new Uid("first"), Instant.EPOCH, 33, List.of());
+      new BackupOrigin(
+          new Uid("first"), Instant.EPOCH, 33, List.of(), /* acceptsMissingBins= */ false);
   private static final List<String> NAMESPACES = List.of("test", "cache");
   private static final List<JobTask.Node> NODES = List.of(new JobTask.Node("demo-0-0", 3000));
 

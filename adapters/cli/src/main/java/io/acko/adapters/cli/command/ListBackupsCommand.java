@@ -170,7 +170,7 @@ final class ListBackupsCommand extends StoreCommand {
             id ->
                 fail(
                     id
-                        + " was not confirmed: it is not a readable backup of this cluster, or it is superseded"))
+                        + " did not become good: it is not a readable backup of this cluster, it is superseded, or it lacks bins"))
         .orElse(0);
   }
 

@@ -40,6 +40,9 @@ final class JobContainers {
   /** A scan, a restore or a deletion takes this many actions, so that a fault can interrupt it. */
   private static final int PARTS = 2;
 
+  /** A value with this prefix stands for an object that a client serialized. */
+  static final String SERIALIZED = "serialized:";
+
   private final SimulationEngine engine;
   private final SimulatedAerospike aerospike;
   private final SimulatedBackupStore store;
@@ -191,7 +194,8 @@ final class JobContainers {
         switch (connect(namespace)
             .map(path -> path.read(key))
             .orElse(new DataPath.Read.Unavailable("no node answers"))) {
-          case DataPath.Read.Found(String value, int _) -> records.put(key, value);
+          case DataPath.Read.Found(String value, int _) ->
+              records.put(key, value.startsWith(SERIALIZED) ? SimulatedBackupStore.NIL : value);
           case DataPath.Read.NotFound _ -> {}
           case DataPath.Read.Unavailable(String why) -> {
             fail(FailureReason.JOB_FAILED, why);

@@ -14,6 +14,7 @@ import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.BackupState;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,9 @@ import java.util.function.UnaryOperator;
  * Jobs decide what to write and delete.
  */
 public final class SimulatedBackupStore {
+
+  /** What absctl writes for a bin that it cannot read. */
+  static final String NIL = "(nil)";
 
   private final SortedMap<String, Directory> directories = new TreeMap<>();
   private Optional<FailureReason> outage = Optional.empty();
@@ -159,11 +163,16 @@ public final class SimulatedBackupStore {
   /** Returns the counts and checksums of the data files. */
   BackupData measure(BackupId id) {
     List<BackupData.Namespace> namespaces = new ArrayList<>();
+    List<String> warnings = new ArrayList<>();
     SortedMap<String, String> checksums = new TreeMap<>();
     records(id)
         .forEach(
             (name, values) -> {
               int count = values.size();
+              int missingBins = Collections.frequency(values.values(), NIL);
+              if (missingBins > 0) {
+                warnings.add("The backup lacks " + missingBins + " bins of namespace " + name);
+              }
               namespaces.add(
                   new BackupData.Namespace(
                       name,
@@ -171,11 +180,12 @@ public final class SimulatedBackupStore {
                       /* indexes= */ 0,
                       /* udfs= */ 0,
                       /* files= */ 1,
-                      count * recordBytes));
+                      count * recordBytes,
+                      missingBins));
               checksums.put(name + "/0.asb", JsonDigest.of(values.toString()));
             });
     return new BackupData(
-        "simulated", /* sizeBytes= */ 0, namespaces, /* indexes= */ "", checksums, List.of());
+        "simulated", /* sizeBytes= */ 0, namespaces, /* indexes= */ "", checksums, warnings);
   }
 
   private void write(String id, String name, String text) {

@@ -393,7 +393,12 @@ final class BackupWorkload {
         id,
         new ClusterKey(SCHEDULE.namespace(), "other"),
         SCHEDULE.name(),
-        new BackupOrigin(new Uid("other"), Instant.EPOCH, /* maxDropPercent= */ 0, List.of()),
+        new BackupOrigin(
+            new Uid("other"),
+            Instant.EPOCH,
+            /* maxDropPercent= */ 0,
+            List.of(),
+            /* acceptsMissingBins= */ false),
         Map.of("test", KEYS));
     if (turns % 2 == 0) {
       store.editManifest(id.text(), text -> text.substring(0, text.length() / 2));

@@ -113,7 +113,8 @@ public final class BackupFixture {
             env.user().cluster().orElseThrow().uid(),
             cluster.status().milestones().noLossSince().orElseThrow(),
             /* maxDropPercent= */ 0,
-            List.of());
+            List.of(),
+            /* acceptsMissingBins= */ false);
     store.add(new BackupId(id), SimulationEnvironment.CLUSTER, schedule, origin, keys);
   }
 

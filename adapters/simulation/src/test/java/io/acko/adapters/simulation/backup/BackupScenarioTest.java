@@ -516,6 +516,38 @@ class BackupScenarioTest {
 
   @Test
   @Tag("full")
+  void backupThatLacksABinFailsUntilTheScheduleAcceptsThat() {
+    BackupFixture fixture = withRecords();
+    fixture.write(BackupFixture.KEYS.getLast(), JobContainers.SERIALIZED + "cart");
+    ObjectKey schedule = fixture.schedule();
+    ObjectKey lacking = fixture.backup("lacking");
+
+    fixture.await(lacking, BackupPhase.FAILED);
+    fixture.awaitReason(schedule, "BackupUnconfirmed");
+    cluster.advance(Duration.ofSeconds(10));
+
+    assertThat(fixture.ready(lacking)).startsWith("BinsMissing").contains("acceptMissingBins");
+    assertThat(fixture.store.complete()).containsExactly(fixture.status(lacking, "backup", "id"));
+    assertThat(Headline.of(cluster.status()).text()).contains("lacks 1 bins", "acceptMissingBins");
+    assertThat(cluster.status().problem(Reason.BACKUP_UNCONFIRMED)).isEmpty();
+    assertThat(cluster.status().lastBackup()).isEmpty();
+    fixture.await(
+        fixture.create(
+            BackupKind.RESTORE,
+            "anyway",
+            "\"backupName\":\"lacking\",\"existingRecords\":\"Keep\""),
+        BackupPhase.COMPLETED);
+
+    fixture.patch(schedule, "{\"spec\":{\"retention\":{\"acceptMissingBins\":true}}}");
+    fixture.awaitReason(fixture.backup("accepted"), "CompletedWithWarnings");
+    cluster.advance(Duration.ofMinutes(2));
+
+    assertThat(fixture.ready(schedule)).startsWith("Scheduled");
+    assertThat(Headline.of(cluster.status()).state()).isEqualTo(Headline.State.HEALTHY);
+  }
+
+  @Test
+  @Tag("full")
   void retryNamesItsLimitAndAdviceForTheKindOfStore() {
     BackupFixture fixture = withRecords();
     fixture.store.setOutage(Optional.of(FailureReason.STORE_ACCESS_DENIED));

@@ -130,7 +130,12 @@ class BackupOracleTest {
         id,
         new ClusterKey("default", "demo"),
         "nightly",
-        new BackupOrigin(new Uid("uid"), Instant.EPOCH, /* maxDropPercent= */ 0, List.of()),
+        new BackupOrigin(
+            new Uid("uid"),
+            Instant.EPOCH,
+            /* maxDropPercent= */ 0,
+            List.of(),
+            /* acceptsMissingBins= */ false),
         Map.of("test", KEYS.subList(0, records)));
     create(Kinds.JOB_POD);
     engine.run(Duration.ofMinutes(1));

@@ -21,4 +21,10 @@ record RetentionSpec(
                 + "from 1000 records to 700, but not to 600.")
         @Min(0)
         @Max(100)
-        @Nullable Integer maxRecordDropPercent) {}
+        @Nullable Integer maxRecordDropPercent,
+    @JsonPropertyDescription(
+            "If true, a backup is good although it lacks the bins that absctl cannot read, such "
+                + "as objects that a client serialized. Every schedule of the cluster with this "
+                + "destination must set it. Defaults to false: such a backup keeps its files, but "
+                + "fails, replaces no earlier backup, and is restored only if you select it.")
+        @Nullable Boolean acceptMissingBins) {}
