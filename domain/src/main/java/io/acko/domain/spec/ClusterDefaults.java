@@ -8,8 +8,8 @@ import io.acko.domain.api.PersistedKey;
  *
  * @param clusterName the Aerospike {@code cluster-name} to use if the spec does not set that
  *     parameter (ADR 0072)
- * @param version 0 for the defaults of the Go operator, 1 for the defaults of this operator. A
- *     higher version comes from a later release, and includes the defaults of version 1.
+ * @param version 0 for the defaults of the Go operator, 1 for those of release 0.1.0, and 2 for
+ *     those of 0.2.0. Each version includes the defaults of the earlier ones
  */
 public record ClusterDefaults(String clusterName, int version) {
   /** The annotation that records the version on StatefulSets, ConfigMaps and PVCs. */
@@ -18,7 +18,10 @@ public record ClusterDefaults(String clusterName, int version) {
   /** The defaults of the first release. */
   private static final int FIRST = 1;
 
-  private static final int LATEST = FIRST;
+  /** The defaults that make a manifest without safety settings safe. */
+  private static final int SECOND = 2;
+
+  private static final int LATEST = SECOND;
 
   /** Returns the defaults of a new cluster. */
   public static ClusterDefaults latest(String clusterName) {
@@ -42,6 +45,26 @@ public record ClusterDefaults(String clusterName, int version) {
    */
   public boolean protectsPods() {
     return version >= FIRST;
+  }
+
+  /** Returns whether each pod requires a Kubernetes node of its own. */
+  public boolean requiresOwnMachines() {
+    return version >= SECOND;
+  }
+
+  /** Returns whether the default images name their registry. */
+  public boolean namesRegistries() {
+    return version >= SECOND;
+  }
+
+  /** Returns whether {@code allow-unsafe-lua} defaults to false on the servers that have it. */
+  public boolean sandboxesLua() {
+    return version >= SECOND;
+  }
+
+  /** Returns whether the cluster has a network policy unless its spec turns that off. */
+  public boolean hasNetworkPolicy() {
+    return version >= SECOND;
   }
 
   /** Returns whether the network policy admits only clients of the same Kubernetes namespace. */
