@@ -1598,7 +1598,8 @@ spec:
                       podAntiAffinityLevel:
                         description: "Whether two pods may run on the same Kubernetes\
                           \ node: none allows it, preferred avoids it, required forbids\
-                          \ it."
+                          \ it. If unset, the default of the cluster's podSpec.multiPodPerHost\
+                          \ applies."
                         enum:
                         - "none"
                         - "preferred"
@@ -1836,9 +1837,9 @@ spec:
                       resources:
                         description: "CPU and memory requests and limits of the Aerospike\
                           \ container and the operator's init containers. By default,\
-                          \ each pod of a new cluster requests 200m CPU. Its default\
-                          \ memory request is 300Mi plus the data size of the in-memory\
-                          \ Aerospike namespaces."
+                          \ each pod of a new cluster requests 500m CPU, or 200m without\
+                          \ a required anti-affinity. Its default memory request is\
+                          \ 300Mi plus the data size of the in-memory Aerospike namespaces."
                         properties:
                           claims:
                             items:
@@ -3245,7 +3246,10 @@ spec:
                     type: "object"
                   multiPodPerHost:
                     description: "Allow several pods of this cluster on one Kubernetes\
-                      \ node. Defaults to true, or to false if hostNetwork is true."
+                      \ node. In a new cluster, it defaults to false unless Kubernetes\
+                      \ is a single machine, or the spec has its own rule for spreading\
+                      \ the pods over nodes. In a cluster from release 0.1.0 or the\
+                      \ Go operator, it defaults to true without hostNetwork."
                     type: "boolean"
                   nodeSelector:
                     additionalProperties:
@@ -5822,7 +5826,7 @@ spec:
                 \ set spec.size to a value from 1 to 8"
               rule: "has(self.templateRef) || (has(self.size) && self.size >= 1)"
             - message: "spec.image is empty and spec.templateRef is not set: set spec.image,\
-                \ for example to aerospike:ce-8.1.2.5"
+                \ for example to docker.io/library/aerospike:ce-8.1.2.5"
               rule: "has(self.templateRef) || (has(self.image) && self.image != '')"
             - fieldPath: ".storage"
               message: "deleteLocalStorageOnRestart is true but localStorageClasses\
@@ -7603,7 +7607,8 @@ spec:
                           podAntiAffinityLevel:
                             description: "Whether two pods may run on the same Kubernetes\
                               \ node: none allows it, preferred avoids it, required\
-                              \ forbids it."
+                              \ forbids it. If unset, the default of the cluster's\
+                              \ podSpec.multiPodPerHost applies."
                             enum:
                             - "none"
                             - "preferred"

@@ -460,7 +460,8 @@ spec:
                   podAntiAffinityLevel:
                     description: "Whether two pods may run on the same Kubernetes\
                       \ node: none allows it, preferred avoids it, required forbids\
-                      \ it."
+                      \ it. If unset, the default of the cluster's podSpec.multiPodPerHost\
+                      \ applies."
                     enum:
                     - "none"
                     - "preferred"

@@ -4,6 +4,7 @@ import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.domain.failure.ReadResult;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.RecordedDefaults;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.policy.preflight.SchedulingCheck;
@@ -39,6 +40,15 @@ public final class UnwatchedResourceObserver implements ClusterObserver {
       query = query.withSelectorsOf(ObjectKind.POD_DISRUPTION_BUDGET);
     }
     query = Preflight.addTo(query, cluster);
+    if (!RecordedDefaults.isNew(cluster)) {
+      return with(query, cluster);
+    }
+    // The defaults of a new cluster depend on whether Kubernetes is a single machine.
+    ObservedCluster complete = with(query.withNodeAddresses(), cluster);
+    return complete.withResource(complete.resource().withDefaults(RecordedDefaults.of(complete)));
+  }
+
+  private ObservedCluster with(UnwatchedResourceQuery query, ObservedCluster cluster) {
     return query.isEmpty()
         ? cluster
         : cluster.withUnwatched(unwatched.read(cluster.resource().key(), query));

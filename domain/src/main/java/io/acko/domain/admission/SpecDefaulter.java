@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  *
  * <p>A default that is stored in the spec stays the same after an operator upgrade. This class sets
  * only the fields that need this, such as the port of the metrics exporter. It cannot set the
- * exporter image: that default depends on when the cluster was created, and admission does not have
- * this information.
+ * exporter image or the anti-affinity: these defaults depend on when the cluster was created, and
+ * admission does not have this information.
  *
  * <p>Some defaults apply anyway when the configuration is rendered or the server starts. This class
  * does not write them into the spec, because they would then override the values of a template.
@@ -76,11 +76,8 @@ public final class SpecDefaulter {
   }
 
   private static List<FieldDefault> ofTemplate() {
-    Predicate<JsonObject> schedules = object -> isSection(object, "spec.scheduling");
     Predicate<JsonObject> stores = object -> isSection(object, "spec.storage");
     return List.of(
-        new FieldDefault(
-            "spec.scheduling.podAntiAffinityLevel", schedules, JsonValue.of("preferred")),
         new FieldDefault("spec.storage.volumeMode", stores, JsonValue.of("Filesystem")),
         new FieldDefault("spec.storage.accessModes", stores, READ_WRITE_ONCE));
   }

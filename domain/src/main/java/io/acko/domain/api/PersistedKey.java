@@ -168,9 +168,16 @@ public enum PersistedKey {
       "acko.io/defaults-version",
       "StatefulSets, ConfigMaps and PVCs",
       Writer.OPERATOR,
-      "Records which defaults the cluster got when it was created. The value 1 stands for "
-          + "this operator's defaults. A cluster without the annotation has the Go operator's "
-          + "defaults."),
+      "Records which defaults the cluster got when it was created. The value is 1 for "
+          + "those of release 0.1.0, and 2 for later ones. A cluster without the annotation has "
+          + "the Go operator's defaults."),
+  SINGLE_MACHINE(
+      Kind.ANNOTATION,
+      "acko.io/single-machine",
+      "StatefulSets, ConfigMaps and PVCs",
+      Writer.OPERATOR,
+      "Records that Kubernetes had only one node, which was also its control plane, when the "
+          + "cluster was created. By default, the pods of such a cluster may share a node."),
   DYNAMIC_CONFIG_RUN_ID(
       Kind.ANNOTATION,
       "acko.io/dynamic-config-run-id",
@@ -393,6 +400,13 @@ public enum PersistedKey {
       Writer.OPERATOR,
       "The ID of the rack. You can also set this label on Kubernetes nodes: a rack with a "
           + "rackLabel runs only on those that have its value."),
+  SHARES_MACHINE(
+      Kind.LABEL,
+      "acko.io/shares-machine",
+      "a pod",
+      Writer.OPERATOR,
+      "Marks a pod that may share its Kubernetes node. The required anti-affinity of the "
+          + "cluster's other pods does not apply to it."),
   VOLUME(
       Kind.LABEL,
       "acko.io/volume",

@@ -7,18 +7,17 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.PodSeparation;
 import java.util.List;
 
 /**
  * Builds the affinity of a rack's pods. It combines the user's affinity with the rack's placement,
- * the node block list and {@code multiPodPerHost}. The Go operator lets some of these settings
+ * the node block list and the {@link PodSeparation}. The Go operator lets some of these settings
  * replace others instead.
  */
 final class PodScheduling {
 
   private static final String REQUIRED = SchedulingConstraints.REQUIRED;
-
-  private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
   private PodScheduling() {}
 
@@ -39,9 +38,10 @@ final class PodScheduling {
     if (names.defaults().protectsPods() && !spec.spreadsPods(rack)) {
       JsonArray apart =
           JsonArray.of(prefer(names, Rack.HOSTNAME_LABEL, 100), prefer(names, Rack.ZONE_LABEL, 50));
-      affinity = affinity.with("podAntiAffinity", JsonObject.of(PREFERRED, apart));
+      affinity = affinity.with("podAntiAffinity", JsonObject.of(PodSeparation.PREFERRED, apart));
     }
-    return spec.pod().multiPodPerHost() ? affinity : withOnePodPerHost(affinity, names);
+    PodSeparation separation = new PodSeparation(names, spec);
+    return separation.isRequired(rack) ? keptApart(affinity, separation.term()) : affinity;
   }
 
   /**
@@ -62,8 +62,7 @@ final class PodScheduling {
     return affinity.with("nodeAffinity", node.with(REQUIRED, required));
   }
 
-  private static JsonObject withOnePodPerHost(JsonObject affinity, ObjectNames names) {
-    JsonObject term = apart(names, Rack.HOSTNAME_LABEL);
+  private static JsonObject keptApart(JsonObject affinity, JsonObject term) {
     return affinity.with(
         "podAntiAffinity", append(affinity.map("podAntiAffinity"), REQUIRED, List.of(term)));
   }

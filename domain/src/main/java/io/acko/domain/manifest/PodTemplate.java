@@ -23,6 +23,7 @@ import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.VolumeInitMarker;
 import io.acko.domain.state.topology.PodProfile;
+import io.acko.domain.state.topology.PodSeparation;
 import io.acko.domain.state.topology.PodSpecHash;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +90,8 @@ public record PodTemplate(
         .put(
             "labels",
             JsonObject.ofTexts(
-                ManifestFragments.labels(user.labels(), names.rackLabels(rack.id()))))
+                ManifestFragments.labels(
+                    user.labels(), new PodSeparation(names, spec).podLabels(rack.id()))))
         .put("annotations", user.annotations().overlaidBy(annotations.build()))
         .build();
   }
@@ -277,10 +279,7 @@ public record PodTemplate(
         .put("command", strings(command))
         // The log explains failures that the scripts do not report themselves.
         .put("terminationMessagePolicy", "FallbackToLogsOnError")
-        .putUnlessEmpty(
-            "resources",
-            ServerResources.of(
-                names, spec.pod(), ServerConfig.of(spec, rack).withoutSeeds(names, spec)))
+        .putUnlessEmpty("resources", ServerResources.of(names, spec, rack))
         .putUnlessEmpty(
             "securityContext",
             security.ofContainer(spec.pod(), spec.pod().serverSecurityContext()));

@@ -7,6 +7,7 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.PodSeparation;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,7 @@ public record SchedulingConstraints(
     Optional<String> priorityClass,
     SortedMap<String, BigDecimal> requests,
     SortedMap<String, BigDecimal> limits) {
-  static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
+  static final String REQUIRED = PodSeparation.REQUIRED;
 
   /** Reads the spec of a pod or a pod template. */
   public static SchedulingConstraints read(JsonObject podSpec) {

@@ -2,10 +2,14 @@ package io.acko.domain.manifest;
 
 import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.parameter.ConfNumberParser;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.PodSettings;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.PodSeparation;
 import java.math.BigInteger;
 import java.util.Optional;
 
@@ -20,12 +24,21 @@ final class ServerResources {
    */
   private static final String CPU = "200m";
 
+  /** GKE Autopilot rejects a pod that has a required anti-affinity and requests less CPU. */
+  private static final String CPU_WITH_ANTI_AFFINITY = "500m";
+
   private ServerResources() {}
 
-  static JsonObject of(ObjectNames names, PodSettings pod, ConfFile conf) {
+  static JsonObject of(ObjectNames names, ClusterSpec spec, Rack rack) {
+    PodSettings pod = spec.pod();
+    ConfFile conf = ServerConfig.of(spec, rack).withoutSeeds(names, spec);
+    String cpu =
+        names.defaults().separatesPods() && new PodSeparation(names, spec).hasRequiredTerm(rack)
+            ? CPU_WITH_ANTI_AFFINITY
+            : CPU;
     JsonObject defaults =
         JsonObject.build()
-            .putText("cpu", pod.requests("cpu") ? Optional.empty() : Optional.of(CPU))
+            .putText("cpu", pod.requests("cpu") ? Optional.empty() : Optional.of(cpu))
             .putText(
                 "memory", pod.requests("memory") ? Optional.empty() : Optional.of(memory(conf)))
             .build();

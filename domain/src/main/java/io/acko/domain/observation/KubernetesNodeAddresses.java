@@ -5,6 +5,7 @@ import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.AccessAddressType;
 import io.acko.domain.spec.Rack;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -19,6 +20,8 @@ import java.util.TreeMap;
  * @param configured addresses that an administrator has set, by annotation name
  * @param zone empty if the node has no zone label
  * @param controlPlane whether a taint reserves the node for the control plane
+ * @param runsControlPlane whether a label says that the control plane runs on the node. Such a node
+ *     can still accept other pods
  */
 public record KubernetesNodeAddresses(
     String host,
@@ -26,7 +29,15 @@ public record KubernetesNodeAddresses(
     Optional<String> external,
     SortedMap<String, String> configured,
     String zone,
-    boolean controlPlane) {
+    boolean controlPlane,
+    boolean runsControlPlane) {
+  /** The label of kubeadm and most distributions, its former name, and the label of MicroK8s. */
+  private static final List<String> CONTROL_PLANE_LABELS =
+      List.of(
+          "node-role.kubernetes.io/control-plane",
+          "node-role.kubernetes.io/master",
+          "node.kubernetes.io/microk8s-controlplane");
+
   public KubernetesNodeAddresses {
     configured = ImmutableSortedMap.copyOf(configured);
   }
@@ -50,8 +61,9 @@ public record KubernetesNodeAddresses(
         configured,
         node.text("metadata", "labels", Rack.ZONE_LABEL).orElse(""),
         node.objects("spec", "taints")
-            .anyMatch(
-                taint -> taint.text("key").orElse("").startsWith("node-role.kubernetes.io/")));
+            .anyMatch(taint -> taint.text("key").orElse("").startsWith("node-role.kubernetes.io/")),
+        CONTROL_PLANE_LABELS.stream()
+            .anyMatch(label -> node.at("metadata", "labels", label).isPresent()));
   }
 
   /** Returns the address in the node annotation for an access type. */

@@ -36,7 +36,8 @@ public record PodSelector(ObjectRef ref, JsonObject selector) {
     return selects(selector, labels);
   }
 
-  static boolean selects(JsonObject selector, Map<String, String> labels) {
+  /** Returns whether a label selector selects a pod with these labels. */
+  public static boolean selects(JsonObject selector, Map<String, String> labels) {
     return labels.entrySet().containsAll(selector.map("matchLabels").texts().entrySet())
         && selector.objects("matchExpressions").allMatch(one -> isMet(one, labels));
   }

@@ -1,13 +1,20 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ObjectKind;
-import java.util.Optional;
+import java.util.List;
 
 /** Records the {@link ClusterDefaults} on a cluster's objects, and reads them back. */
 public final class RecordedDefaults {
+  private static final String SINGLE_MACHINE = PersistedKey.SINGLE_MACHINE.key();
+
+  /** PVCs come last, because they may be left over from a former cluster. */
+  private static final List<ObjectKind> KINDS =
+      List.of(ObjectKind.STATEFUL_SET, ObjectKind.CONFIG_MAP, ObjectKind.PERSISTENT_VOLUME_CLAIM);
+
   private RecordedDefaults() {}
 
   /**
@@ -16,18 +23,26 @@ public final class RecordedDefaults {
    */
   public static ClusterDefaults of(ObservedCluster observed) {
     String name = DefaultClusterName.of(observed);
-    // PVCs are checked last, because they may be left over from a former cluster.
-    Optional<Integer> recorded =
-        version(observed, ObjectKind.STATEFUL_SET)
-            .or(() -> version(observed, ObjectKind.CONFIG_MAP))
-            .or(() -> version(observed, ObjectKind.PERSISTENT_VOLUME_CLAIM));
-    if (recorded.isPresent()) {
-      return new ClusterDefaults(name, recorded.get());
+    if (isNew(observed)) {
+      return new ClusterDefaults(
+          name, ClusterDefaults.latest(name).version(), isSingleMachine(observed));
     }
-    if (observed.status().appliedSpec().isPresent()) {
-      return new ClusterDefaults(name, /* version= */ 0);
-    }
-    return ClusterDefaults.latest(name);
+    List<JsonObject> recorded = recorded(observed);
+    return new ClusterDefaults(
+        name,
+        recorded.stream()
+            .map(annotations -> annotations.integer(ClusterDefaults.ANNOTATION).orElse(0))
+            .max(Integer::compare)
+            .orElse(0),
+        recorded.stream().anyMatch(annotations -> annotations.has(SINGLE_MACHINE)));
+  }
+
+  /**
+   * Returns whether the cluster's defaults are still to be chosen. {@link #of} then needs the
+   * Kubernetes nodes in the observation.
+   */
+  public static boolean isNew(ObservedCluster observed) {
+    return observed.status().appliedSpec().isEmpty() && recorded(observed).isEmpty();
   }
 
   /**
@@ -35,18 +50,39 @@ public final class RecordedDefaults {
    * annotation.
    */
   public static JsonObject annotations(ClusterResource resource) {
-    JsonObject name = DefaultClusterName.annotations(resource);
-    int version = resource.defaults().version();
-    return version == 0
-        ? name
-        : name.with(ClusterDefaults.ANNOTATION, JsonValue.of(String.valueOf(version)));
+    JsonObject annotations = DefaultClusterName.annotations(resource);
+    ClusterDefaults defaults = resource.defaults();
+    if (defaults.version() != 0) {
+      annotations =
+          annotations.with(
+              ClusterDefaults.ANNOTATION, JsonValue.of(String.valueOf(defaults.version())));
+    }
+    return defaults.singleMachine()
+        ? annotations.with(SINGLE_MACHINE, JsonValue.of("true"))
+        : annotations;
   }
 
-  private static Optional<Integer> version(ObservedCluster observed, ObjectKind kind) {
+  /**
+   * Returns false if the nodes could not be read. A pod may then lack a machine, which the status
+   * reports, whereas a wrong exception would endanger the records.
+   */
+  private static boolean isSingleMachine(ObservedCluster observed) {
     return observed
-        .objects(kind)
-        .map(object -> object.body().map("metadata").map("annotations"))
-        .map(annotations -> annotations.integer(ClusterDefaults.ANNOTATION).orElse(0))
-        .max(Integer::compare);
+        .unwatched()
+        .nodeAddresses()
+        .map(nodes -> nodes.size() == 1 && nodes.getFirst().runsControlPlane())
+        .is(true);
+  }
+
+  /** Returns the annotations of all objects of the first kind of which the cluster has any. */
+  private static List<JsonObject> recorded(ObservedCluster observed) {
+    for (ObjectKind kind : KINDS) {
+      List<JsonObject> annotations =
+          observed.objects(kind).map(one -> one.body().map("metadata").map("annotations")).toList();
+      if (!annotations.isEmpty()) {
+        return annotations;
+      }
+    }
+    return List.of();
   }
 }

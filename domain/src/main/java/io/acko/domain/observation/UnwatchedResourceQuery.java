@@ -196,6 +196,19 @@ public record UnwatchedResourceQuery(
         objects, listNodes, volumes, eventsOf, nodeAddresses, healthOf, scheduling, kinds);
   }
 
+  /** Returns a query that also reads the addresses and roles of all Kubernetes nodes. */
+  public UnwatchedResourceQuery withNodeAddresses() {
+    return new UnwatchedResourceQuery(
+        objects,
+        listNodes,
+        volumes,
+        eventsOf,
+        /* nodeAddresses= */ true,
+        healthOf,
+        scheduling,
+        selectorsOf);
+  }
+
   /** Returns whether there is nothing to read. */
   public boolean isEmpty() {
     return equals(NOTHING);

@@ -44,8 +44,8 @@ public record BackupJobSettings(
     JsonArray env,
     JsonObject document) {
 
-  public static final String DEFAULT_ABSCTL_IMAGE = "aerospike/absctl:v1.1.0";
-  public static final String DEFAULT_RCLONE_IMAGE = "rclone/rclone:1.73.3";
+  public static final String DEFAULT_ABSCTL_IMAGE = "docker.io/aerospike/absctl:v1.1.0";
+  public static final String DEFAULT_RCLONE_IMAGE = "docker.io/rclone/rclone:1.73.3";
   public static final int DEFAULT_DEADLINE_SECONDS = 6 * 60 * 60;
   public static final int DEFAULT_PARALLEL = 1;
 

@@ -10,8 +10,10 @@ import io.acko.domain.api.PersistedKey;
  *     parameter (ADR 0072)
  * @param version 0 for the defaults of the Go operator, 1 for those of release 0.1.0, and 2 for
  *     those of 0.2.0. Each version includes the defaults of the earlier ones
+ * @param singleMachine whether Kubernetes consisted of one node that was also its control plane, as
+ *     on a laptop, when the cluster was created. It stays true when Kubernetes gains nodes
  */
-public record ClusterDefaults(String clusterName, int version) {
+public record ClusterDefaults(String clusterName, int version, boolean singleMachine) {
   /** The annotation that records the version on StatefulSets, ConfigMaps and PVCs. */
   public static final String ANNOTATION = PersistedKey.DEFAULTS_VERSION.key();
 
@@ -22,6 +24,11 @@ public record ClusterDefaults(String clusterName, int version) {
   private static final int SECOND = 2;
 
   private static final int LATEST = SECOND;
+
+  /** Creates the defaults of a cluster that was not created on a single machine. */
+  public ClusterDefaults(String clusterName, int version) {
+    this(clusterName, version, /* singleMachine= */ false);
+  }
 
   /** Returns the defaults of a new cluster. */
   public static ClusterDefaults latest(String clusterName) {
@@ -47,12 +54,31 @@ public record ClusterDefaults(String clusterName, int version) {
     return version >= FIRST;
   }
 
-  /** Returns whether each pod requires a Kubernetes node of its own. */
+  /** Returns whether each pod requires a Kubernetes node of its own, unless the spec decides. */
   public boolean requiresOwnMachines() {
+    return separatesPods() && !singleMachine;
+  }
+
+  /**
+   * Returns whether the cluster has the defaults that come with one pod per Kubernetes node. They
+   * also apply on a single machine, and if the spec sets {@code multiPodPerHost}:
+   *
+   * <ul>
+   *   <li>Pods that may share a node have a label, which exempts them from the other pods' rule.
+   *   <li>A pod with a required anti-affinity has a larger default CPU request.
+   *   <li>A template without {@code podAntiAffinityLevel} states no preference.
+   * </ul>
+   */
+  public boolean separatesPods() {
     return version >= SECOND;
   }
 
-  /** Returns whether the default images name their registry. */
+  /** Returns whether a data file that is on no volume is an error instead of a warning. */
+  public boolean requiresDataVolumes() {
+    return version >= SECOND;
+  }
+
+  /** Returns whether the default exporter image names its registry. */
   public boolean namesRegistries() {
     return version >= SECOND;
   }
@@ -84,7 +110,10 @@ public record ClusterDefaults(String clusterName, int version) {
 
   /** Returns the default exporter image. */
   public String exporterImage() {
-    return version >= FIRST ? MonitoringSettings.IMAGE : MonitoringSettings.ACKO_IMAGE;
+    if (namesRegistries()) {
+      return MonitoringSettings.IMAGE;
+    }
+    return version >= FIRST ? MonitoringSettings.FIRST_IMAGE : MonitoringSettings.ACKO_IMAGE;
   }
 
   /** Returns whether the cluster stops serving while some stored records have no running copy. */

@@ -25,10 +25,13 @@ public record MonitoringSettings(
     PrometheusRule prometheusRule) {
 
   /**
-   * The default exporter image of a new cluster. Changing this tag would restart existing pods,
+   * The default exporter image of a new cluster. Changing this name would restart existing pods,
    * unless the change comes with a new version of the {@link ClusterDefaults}.
    */
-  public static final String IMAGE = "aerospike/aerospike-prometheus-exporter:1.34.0";
+  public static final String IMAGE = "docker.io/aerospike/aerospike-prometheus-exporter:1.34.0";
+
+  /** The default exporter image of a cluster that release 0.1.0 created. It names no registry. */
+  public static final String FIRST_IMAGE = "aerospike/aerospike-prometheus-exporter:1.34.0";
 
   /**
    * The Go operator's default exporter image, which applies if the effective spec names no image.

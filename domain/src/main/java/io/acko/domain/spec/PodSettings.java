@@ -13,7 +13,8 @@ import java.util.Optional;
  * @param serverResources {@code aerospikeContainer.resources}
  * @param serverSecurityContext {@code aerospikeContainer.securityContext}
  * @param probes the timing of the server's probes
- * @param multiPodPerHost whether two pods may share a Kubernetes node; true unless set to false
+ * @param multiPodPerHost whether two pods may share a Kubernetes node; empty if the spec leaves
+ *     that to the defaults of the cluster
  * @param readinessGate whether the operator makes a pod unready while its server is outside the
  *     majority cluster
  */
@@ -34,7 +35,7 @@ public record PodSettings(
     Optional<String> priorityClassName,
     Optional<String> dnsPolicy,
     boolean hostNetwork,
-    boolean multiPodPerHost,
+    Optional<Boolean> multiPodPerHost,
     boolean readinessGate,
     Duration terminationGracePeriod,
     ManagementPolicy podManagementPolicy) {
@@ -114,7 +115,7 @@ public record PodSettings(
         pod.nonEmptyText("priorityClassName"),
         pod.nonEmptyText("dnsPolicy"),
         pod.isTrue("hostNetwork"),
-        pod.text("multiPodPerHost").filter("false"::equals).isEmpty(),
+        pod.text("multiPodPerHost").map(text -> !text.equals("false")),
         pod.isTrue("readinessGateEnabled"),
         Duration.ofSeconds(
             pod.integer("terminationGracePeriodSeconds").orElse(DEFAULT_GRACE_SECONDS)),

@@ -27,6 +27,13 @@ record TemplatePodMerge(JsonObject template, ObjectNames names) {
       pod = orElse(pod, field, scheduling.get(field));
     }
     JsonObject affinity = pod.map("affinity");
+    // Without a rule, the pods of a new cluster would require their own machines.
+    if (names.defaults().separatesPods()
+        && scheduling.has("podAntiAffinityLevel", "none")
+        && affinity.map("podAntiAffinity").isEmpty()
+        && !pod.isTrue("hostNetwork")) {
+      pod = orElse(pod, "multiPodPerHost", Optional.of(JsonValue.of(true)));
+    }
     affinity = orElse(affinity, "nodeAffinity", scheduling.get("nodeAffinity"));
     affinity = orElse(affinity, "podAntiAffinity", antiAffinity(scheduling));
     pod = affinity.isEmpty() ? pod : pod.with("affinity", affinity);
@@ -51,7 +58,7 @@ record TemplatePodMerge(JsonObject template, ObjectNames names) {
       case "preferred" ->
           Optional.of(list("preferredDuringSchedulingIgnoredDuringExecution", weighted));
       case "" ->
-          scheduling.isEmpty()
+          scheduling.isEmpty() || names.defaults().separatesPods()
               ? Optional.empty()
               : Optional.of(list("preferredDuringSchedulingIgnoredDuringExecution", weighted));
       default -> Optional.empty();

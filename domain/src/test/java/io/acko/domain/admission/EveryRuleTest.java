@@ -99,6 +99,8 @@ class EveryRuleTest {
                       id ->
                           !List.of(
                                   "pod-defaults-missing",
+                                  "data-volume-missing",
+                                  "exporter-registry-missing",
                                   "nsup-period-missing",
                                   "min-cluster-size-missing",
                                   "admin-port-missing")

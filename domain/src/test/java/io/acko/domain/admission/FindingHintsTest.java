@@ -51,8 +51,8 @@ class FindingHintsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "{aerospikeConfig: {namespaces: [{name: a, storage-engine: {type: device, file: /d/a, filesize: 1G, data-in-memory: true, read-page-cache: true}}]}}",
-        "{aerospikeConfig: {namespaces: [{name: a, storage-engine: {type: device, file: /d/a, filesize: 1G, data-size: 1G}}]}}",
+        "{aerospikeConfig: {namespaces: [{name: a, storage-engine: {type: device, file: /d/a, filesize: 1G, data-in-memory: true, read-page-cache: true}}]}, storage: {volumes: [{name: d, source: {emptyDir: {}}, aerospike: {path: /d}}]}}",
+        "{aerospikeConfig: {namespaces: [{name: a, storage-engine: {type: device, file: /d/a, filesize: 1G, data-size: 1G}}]}, storage: {volumes: [{name: d, source: {emptyDir: {}}, aerospike: {path: /d}}]}}",
         "{aerospikeConfig: {logging: [{name: console, tag: db}]}}"
       })
   void suggestsRemovingParameterOfAnotherType(String spec) {

@@ -62,7 +62,7 @@ class SpecDefaulterTest {
         "CLUSTER | {podSpec: {hostNetwork: true, multiPodPerHost: true, dnsPolicy: Default}} | {podSpec: {hostNetwork: true, multiPodPerHost: true, dnsPolicy: Default}}",
         "CLUSTER | {podSpec: text, monitoring: [a]} | {podSpec: text, monitoring: [a]}",
         "CLUSTER | {size: 3, aerospikeConfig: {network: {service: {port: 3000}}}} | {size: 3, aerospikeConfig: {network: {service: {port: 3000}}}}",
-        "TEMPLATE | {scheduling: {}, storage: {}} | {scheduling: {podAntiAffinityLevel: preferred}, storage: {volumeMode: Filesystem, accessModes: [ReadWriteOnce]}}",
+        "TEMPLATE | {scheduling: {}, storage: {}} | {scheduling: {}, storage: {volumeMode: Filesystem, accessModes: [ReadWriteOnce]}}",
         "TEMPLATE | {scheduling: {podAntiAffinityLevel: none}} | {scheduling: {podAntiAffinityLevel: none}}",
         "TEMPLATE | {monitoring: {enabled: true}} | {monitoring: {enabled: true}}",
       })

@@ -274,11 +274,11 @@ class PodTemplateTest {
         "aerospikeConfig: {namespaces: [{name: a, storage-engine: {type: memory, data-size: 2G}}]}";
 
     assertThat(server(pod("{" + config + "}")).map("resources"))
-        .isEqualTo(Doc.of("{requests: {cpu: 200m, memory: 2348Mi}}"));
+        .isEqualTo(Doc.of("{requests: {cpu: 500m, memory: 2348Mi}}"));
     assertThat(
             server(pod("{podSpec: {aerospikeContainer: {resources: {limits: {memory: 4Gi}}}}}"))
                 .map("resources"))
-        .isEqualTo(Doc.of("{requests: {cpu: 200m}, limits: {memory: 4Gi}}"));
+        .isEqualTo(Doc.of("{requests: {cpu: 500m}, limits: {memory: 4Gi}}"));
   }
 
   @Test

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cluster's values take precedence over overrides, and those over the template, as in ACKO. */
 class EffectiveSpecTest {
@@ -26,8 +27,8 @@ class EffectiveSpecTest {
 
   /** Another image for any of these versions would restart pods when the operator is upgraded. */
   @ParameterizedTest
-  @CsvSource({"0, 1.16.1", "1, 1.34.0"})
-  void defaultExporterDependsOnTheRecordedDefaults(int version, String tag) {
+  @CsvSource({"0, '', 1.16.1", "1, '', 1.34.0", "2, docker.io/, 1.34.0"})
+  void defaultExporterDependsOnTheRecordedDefaults(int version, String registry, String tag) {
     ObjectNames names =
         new ObjectNames(new ClusterKey("data", "demo"), new ClusterDefaults("demo", version));
     JsonObject monitored = Doc.of("{monitoring: {enabled: true}}");
@@ -37,7 +38,7 @@ class EffectiveSpecTest {
                 EffectiveSpec.of(monitored, JsonObject.EMPTY, names),
                 EffectiveSpec.of(JsonObject.EMPTY, monitored, names)))
         .extracting(spec -> ClusterSpec.read(spec).monitoring().image())
-        .containsOnly("aerospike/aerospike-prometheus-exporter:" + tag);
+        .containsOnly(registry + "aerospike/aerospike-prometheus-exporter:" + tag);
   }
 
   @ParameterizedTest
@@ -78,7 +79,8 @@ class EffectiveSpecTest {
         "{} | {scheduling: {podAntiAffinityLevel: required}} |"
             + " podSpec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].topologyKey"
             + " | kubernetes.io/hostname",
-        "{} | {scheduling: {nodeAffinity: {x: 1}}} |"
+        "{} | {scheduling: {podAntiAffinityLevel: none}} | podSpec.multiPodPerHost | true",
+        "{} | {scheduling: {podAntiAffinityLevel: preferred}} |"
             + " podSpec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].weight"
             + " | 100",
         "{overrides: {scheduling: {podManagementPolicy: Parallel}}} | {scheduling:"
@@ -98,7 +100,7 @@ class EffectiveSpecTest {
             + " podSpec.aerospikeContainer.resources.limits.cpu | 1",
         "{} | {monitoring: {enabled: true}} | monitoring.port | 9145",
         "{} | {monitoring: {enabled: true}} | monitoring.exporterImage |"
-            + " aerospike/aerospike-prometheus-exporter:1.34.0",
+            + " docker.io/aerospike/aerospike-prometheus-exporter:1.34.0",
         "{} | {monitoring: {enabled: true, serviceMonitor: {enabled: true}}} |"
             + " monitoring.serviceMonitor.interval | 30s",
         "{monitoring: {port: 1}} | {monitoring: {enabled: true, port: 2}} | monitoring.port | 1",
@@ -117,6 +119,7 @@ class EffectiveSpecTest {
       quoteCharacter = '^',
       value = {
         "{} | {scheduling: {podAntiAffinityLevel: none}} | podSpec.affinity",
+        "{} | {scheduling: {nodeAffinity: {x: 1}}} | podSpec.affinity.podAntiAffinity",
         "{overrides: {resources: {limits: {cpu: 1}}}} | {resources: {limits: {memory: 2Gi}}} |"
             + " podSpec.aerospikeContainer.resources.limits.memory",
         "{monitoring: {port: 1}} | {monitoring: {enabled: true}} | monitoring.enabled",
@@ -127,6 +130,18 @@ class EffectiveSpecTest {
       })
   void doesNotInheritField(String spec, String template, String path) {
     assertThat(FieldPath.parse(path).in(effective(spec, template))).isEmpty();
+  }
+
+  /** Another result would restart the pods of these clusters when the operator is upgraded. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void olderClusterKeepsTheAntiAffinityOfItsTemplate(int version) {
+    ObjectNames names = new ObjectNames(NAMES.cluster(), new ClusterDefaults("demo", version));
+    JsonObject unset = Doc.of("{scheduling: {tolerations: [{key: a}]}}");
+    JsonObject none = Doc.of("{scheduling: {podAntiAffinityLevel: none}}");
+
+    assertThat(EffectiveSpec.of(JsonObject.EMPTY, unset, names).toString()).contains("preferred");
+    assertThat(EffectiveSpec.of(JsonObject.EMPTY, none, names).has("podSpec")).isFalse();
   }
 
   @Test

@@ -18,6 +18,11 @@ final class DataPathRules {
   private static final String ENGINE = "spec.aerospikeConfig.namespaces[*].storage-engine.";
   private static final String DIRECTORY = "spec.aerospikeConfig.service.work-directory";
   private static final String DEFAULT_DIRECTORY = "/opt/aerospike";
+  private static final String NO_VOLUME =
+      "'{}' is not on a volume, so its data is lost when the pod is recreated";
+  private static final String ADD_VOLUME =
+      "add a volume to spec.storage.volumes whose aerospike.path is a parent directory of the"
+          + " file; use a persistentVolume to keep the data, or an emptyDir to accept the loss";
 
   static final List<ValidationRule> ALL =
       List.of(
@@ -33,12 +38,19 @@ final class DataPathRules {
               "'{}' is on volume '{}', which is a raw block device without a filesystem",
               "use device instead of file, or set volumeMode: Filesystem",
               each("file", DataPathRules::onDevice)),
-          ValidationRule.warning(
+          ValidationRule.error(
               "storage-file-without-volume",
               ENGINE + "file",
-              "'{}' is not on a volume, so its data is lost when the pod is recreated",
-              "add a volume whose aerospike.path is a parent directory of the file",
-              each("file", DataPathRules::withoutVolume)),
+              NO_VOLUME,
+              ADD_VOLUME,
+              input -> requiresVolumes(input) ? filesWithoutVolume(input) : Stream.empty()),
+          // A cluster that is older than the error must still be able to start and to change.
+          ValidationRule.warning(
+              "data-volume-missing",
+              ENGINE + "file",
+              NO_VOLUME,
+              ADD_VOLUME,
+              input -> requiresVolumes(input) ? Stream.empty() : filesWithoutVolume(input)),
           ValidationRule.warning(
               "work-directory-without-volume",
               DIRECTORY,
@@ -64,6 +76,14 @@ final class DataPathRules {
     return isPrivileged(layout.input()) || layout.hasDevice(device.name())
         ? Optional.empty()
         : Optional.of(device.match(device.name()));
+  }
+
+  private static boolean requiresVolumes(ValidationInput input) {
+    return input.names().defaults().requiresDataVolumes();
+  }
+
+  private static Stream<RuleMatch> filesWithoutVolume(ValidationInput input) {
+    return each("file", DataPathRules::withoutVolume).apply(input);
   }
 
   private static Optional<RuleMatch> withoutVolume(RackStorageLayout layout, DataPath file) {

@@ -24,13 +24,13 @@ final class ImageRules {
               "image-missing",
               IMAGE,
               "is not set{}",
-              "set the Aerospike server image, such as aerospike:ce-8.1.2.5",
+              "set the Aerospike server image, such as docker.io/library/aerospike:ce-8.1.2.5",
               ImageRules::missing),
           ValidationRule.error(
                   "image-malformed",
                   IMAGE,
                   "'{}' is not a valid image reference",
-                  "use [registry/]name:tag, such as aerospike:ce-8.1.2.5",
+                  "use [registry/]name:tag, such as docker.io/library/aerospike:ce-8.1.2.5",
                   ifText(KubernetesNameFormat.IMAGE::rejects)
                       .in(ValidationInput::specAndOverrides, "image"))
               .forClustersAndTemplates(),
@@ -39,7 +39,7 @@ final class ImageRules {
                   IMAGE,
                   "'{}' is an Enterprise Edition image, but this operator supports only "
                       + "Community Edition",
-                  "use a Community Edition image, such as aerospike:ce-8.1.2.5",
+                  "use a Community Edition image, such as docker.io/library/aerospike:ce-8.1.2.5",
                   images(ImageReference::isEnterprise))
               .forClustersAndTemplates(),
           ValidationRule.errorUnlessRunning(
@@ -47,14 +47,14 @@ final class ImageRules {
                   IMAGE,
                   "'{}' is a Federal Edition image, but this operator supports only "
                       + "Community Edition",
-                  "use a Community Edition image, such as aerospike:ce-8.1.2.5",
+                  "use a Community Edition image, such as docker.io/library/aerospike:ce-8.1.2.5",
                   images(ImageReference::isFederal))
               .forClustersAndTemplates(),
           ValidationRule.error(
                   "image-too-old",
                   IMAGE,
                   "'{}' is older than Aerospike 8.0, the oldest supported version",
-                  "use 8.0 or later, such as aerospike:ce-8.1.2.5",
+                  "use 8.0 or later, such as docker.io/library/aerospike:ce-8.1.2.5",
                   references(text -> ServerVersion.ofImage(text).compareTo(OLDEST) < 0))
               .forClustersAndTemplates(),
           ValidationRule.warning(
@@ -63,7 +63,7 @@ final class ImageRules {
                   "'{}' is newer than Aerospike "
                       + NEWEST_TESTED.text()
                       + ", the newest version with which this operator has been tested",
-                  "try it on a test cluster first, or use a tested version, such as aerospike:ce-8.1.2.5",
+                  "try it on a test cluster first, or use a tested version, such as docker.io/library/aerospike:ce-8.1.2.5",
                   references(ImageRules::isUntested))
               .forClustersAndTemplates(),
           ValidationRule.warning(
@@ -80,14 +80,14 @@ final class ImageRules {
                   "image-without-tag",
                   IMAGE,
                   "'{}' has no tag, so the server version is unknown and may differ between pods",
-                  "use a version tag, such as aerospike:ce-8.1.2.5",
+                  "use a version tag, such as docker.io/library/aerospike:ce-8.1.2.5",
                   images(image -> image.tag().isEmpty() && !image.hasDigest()))
               .forClustersAndTemplates(),
           ValidationRule.warning(
                   "image-latest",
                   IMAGE,
                   "'{}' is not pinned, so pods may run different server versions",
-                  "use a version tag, such as aerospike:ce-8.1.2.5",
+                  "use a version tag, such as docker.io/library/aerospike:ce-8.1.2.5",
                   images(image -> image.isLatest() && !image.hasDigest()))
               .forClustersAndTemplates(),
           ValidationRule.warning(

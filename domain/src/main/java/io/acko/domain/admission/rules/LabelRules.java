@@ -3,6 +3,7 @@ package io.acko.domain.admission.rules;
 import static io.acko.domain.admission.rules.FieldCheck.ifEntry;
 
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.state.topology.PodSeparation;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,7 +17,11 @@ final class LabelRules {
 
   /** The operator selects its pods by these labels. */
   private static final Set<String> SELECTOR_LABELS =
-      Set.of(ObjectNames.NAME_LABEL, ObjectNames.INSTANCE_LABEL, ObjectNames.RACK_LABEL);
+      Set.of(
+          ObjectNames.NAME_LABEL,
+          ObjectNames.INSTANCE_LABEL,
+          ObjectNames.RACK_LABEL,
+          PodSeparation.SHARING_LABEL);
 
   private static final Set<String> OWN_ANNOTATIONS =
       Set.of(ObjectNames.CONFIG_HASH, ObjectNames.POD_SPEC_HASH);
@@ -83,6 +88,7 @@ final class LabelRules {
         .filter(
             key ->
                 key.equals(ObjectNames.RACK_LABEL)
+                    || key.equals(PodSeparation.SHARING_LABEL)
                     || (own.containsKey(key) && !own.get(key).equals(labels.get(key))))
         .map(key -> input.spec().at("podSpec", "metadata", "labels", key).invalid());
   }

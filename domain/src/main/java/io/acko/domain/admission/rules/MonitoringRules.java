@@ -69,7 +69,16 @@ final class MonitoringRules {
               MONITORING + "exporterImage",
               "'{}', the default of ACKO, predates Aerospike 8",
               "set it to " + MonitoringSettings.IMAGE + ", which restarts the pods",
-              MonitoringRules::oldImage),
+              input -> usesImage(input, MonitoringSettings.ACKO_IMAGE)),
+          ValidationRule.warning(
+              "exporter-registry-missing",
+              MONITORING + "exporterImage",
+              "'{}' names no registry, so CRI-O can refuse to pull it",
+              "set it to " + MonitoringSettings.IMAGE + ", which restarts the pods",
+              input ->
+                  input.names().defaults().namesRegistries()
+                      ? Stream.empty()
+                      : usesImage(input, MonitoringSettings.FIRST_IMAGE)),
           ValidationRule.error(
                   "metric-label-reserved",
                   MONITORING + "metricLabels.*",
@@ -163,9 +172,9 @@ final class MonitoringRules {
         .findFirst();
   }
 
-  private static Stream<RuleMatch> oldImage(ValidationInput input) {
+  private static Stream<RuleMatch> usesImage(ValidationInput input, String image) {
     MonitoringSettings monitoring = input.cluster().monitoring();
-    return monitoring.isEnabled() && monitoring.image().equals(MonitoringSettings.ACKO_IMAGE)
+    return monitoring.isEnabled() && monitoring.image().equals(image)
         ? Stream.of(RuleMatch.of(MONITORING + "exporterImage", JsonValue.of(monitoring.image())))
         : Stream.empty();
   }

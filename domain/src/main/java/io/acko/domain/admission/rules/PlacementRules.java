@@ -1,8 +1,10 @@
 package io.acko.domain.admission.rules;
 
+import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.topology.PodSeparation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -31,7 +33,13 @@ final class PlacementRules {
               POD,
               "this cluster is older than the defaults that protect pods from a lost or busy machine",
               "set {}",
-              PlacementRules::missingDefaults));
+              PlacementRules::missingDefaults),
+          ValidationRule.warning(
+              "racks-need-machines",
+              "spec.rackConfig",
+              "with one pod per Kubernetes node, this change needs {} nodes while it runs, because the new pods start before the old ones are removed",
+              "provide {} schedulable Kubernetes nodes until the change has finished",
+              UpdateRules.of(PlacementRules::machinesDuringChange)));
 
   private PlacementRules() {}
 
@@ -64,28 +72,61 @@ final class PlacementRules {
   }
 
   /**
-   * A new cluster gets defaults for anti-affinity, resource requests and host network addresses. A
-   * cluster that the Go operator created does not get them. For such a cluster, this method reports
-   * the settings that the user should add.
+   * Reports a change that moves pods between racks, if it needs more Kubernetes nodes than the
+   * cluster has pods before or after it.
+   */
+  private static Stream<RuleMatch> machinesDuringChange(
+      ValidationInput before, ValidationInput after) {
+    ClusterSpec old = before.cluster();
+    ClusterSpec spec = after.cluster();
+    int added =
+        spec.racks().stream()
+            .mapToInt(rack -> Math.max(0, spec.sizeOf(rack.id()) - old.sizeOf(rack.id())))
+            .sum();
+    int peak = Math.min(ClusterSpec.MAX_SIZE, old.size() + added);
+    PodSeparation separation = new PodSeparation(after.names(), spec);
+    return peak > Math.max(old.size(), spec.size())
+            && spec.racks().stream().anyMatch(separation::isGuaranteed)
+        ? Stream.of(RuleMatch.missing("spec.rackConfig", peak, peak))
+        : Stream.empty();
+  }
+
+  /**
+   * A new cluster gets defaults for anti-affinity, resource requests and host network addresses.
+   * For an older cluster that lacks some of them, this method reports the settings to add.
    */
   private static Stream<RuleMatch> missingDefaults(ValidationInput input) {
     ClusterSpec spec = input.cluster();
+    ClusterDefaults defaults = input.names().defaults();
     List<String> settings = new ArrayList<>();
-    if (spec.size() > 1
-        && spec.pod().multiPodPerHost()
-        && !spec.racks().stream().allMatch(spec::spreadsPods)) {
-      settings.add("podSpec.multiPodPerHost: false");
+    if (!defaults.separatesPods() && spec.size() > 1 && sharesMachinesByDefault(input)) {
+      settings.add("podSpec.multiPodPerHost: false once each pod has a Kubernetes node");
     }
-    if (!spec.pod().requests("cpu") || !spec.pod().requests("memory")) {
-      settings.add("cpu and memory in podSpec.aerospikeContainer.resources.requests");
+    if (!defaults.protectsPods()) {
+      if (!spec.pod().requests("cpu") || !spec.pod().requests("memory")) {
+        settings.add("cpu and memory in podSpec.aerospikeContainer.resources.requests");
+      }
+      if (spec.pod().hostNetwork()
+          && !input.spec().at("aerospikeConfig", "network", "fabric", "address").isPresent()) {
+        settings.add(
+            "service.access-address, heartbeat.address and fabric.address in aerospikeConfig.network to MY_POD_IP");
+      }
     }
-    if (spec.pod().hostNetwork()
-        && !input.spec().at("aerospikeConfig", "network", "fabric", "address").isPresent()) {
-      settings.add(
-          "service.access-address, heartbeat.address and fabric.address in aerospikeConfig.network to MY_POD_IP");
-    }
-    return settings.isEmpty() || input.names().defaults().protectsPods()
+    return settings.isEmpty()
         ? Stream.empty()
         : Stream.of(RuleMatch.missing(POD, String.join(", and ", settings)));
+  }
+
+  /**
+   * Returns whether pods can share a Kubernetes node although the user has not chosen that. A
+   * preference from a template is no such choice, because earlier operators added it by default.
+   */
+  private static boolean sharesMachinesByDefault(ValidationInput input) {
+    ClusterSpec spec = input.cluster();
+    PodSeparation effective = new PodSeparation(input.names(), spec);
+    PodSeparation written =
+        new PodSeparation(input.names(), ClusterSpec.read(input.object().map("spec")));
+    return spec.racks().stream()
+        .anyMatch(rack -> !effective.isGuaranteed(rack) && !written.allowsSharing(rack));
   }
 }

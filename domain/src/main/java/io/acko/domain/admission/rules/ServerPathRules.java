@@ -4,9 +4,11 @@ import io.acko.domain.admission.rules.RackStorageLayout.DataPath;
 import io.acko.domain.aerospike.validation.ConfigValue;
 import io.acko.domain.aerospike.validation.ParsedConfigSection;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.state.storage.MetadataStorage;
 import io.acko.domain.state.storage.StorageLocation;
+import io.acko.domain.state.topology.PodSeparation;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -197,7 +199,9 @@ final class ServerPathRules {
   }
 
   private static Stream<RuleMatch> sharedOnHost(RackStorageLayout rack) {
-    if (rack.pods() < 2 || !rack.input().cluster().pod().multiPodPerHost()) {
+    ClusterSpec spec = rack.input().cluster();
+    PodSeparation separation = new PodSeparation(rack.input().names(), spec);
+    if (rack.pods() < 2 || separation.isGuaranteed(spec.racks().get(rack.rack()))) {
       return Stream.empty();
     }
     return Stream.of("file", "device")

@@ -7,6 +7,7 @@ import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.SchedulingConstraints;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.PodSelector;
 import io.acko.domain.observation.SchedulingFacts;
 import io.acko.domain.observation.SchedulingQuery;
 import io.acko.domain.observation.UnwatchedResourceQuery;
@@ -16,6 +17,7 @@ import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.LocalPvcs;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.DesiredRevision;
+import io.acko.domain.state.topology.PodSeparation;
 import io.acko.domain.state.topology.RackStatefulSet;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -569,26 +571,21 @@ record PodPlacement(
   }
 
   /**
-   * Returns whether an anti-affinity term or a spread constraint selects the pods of a rack. Only
-   * {@code matchLabels} and {@code In} expressions are supported. Other terms select no pod.
+   * Returns whether an anti-affinity term or a spread constraint selects the pods of a rack. A term
+   * with {@code matchLabelKeys} or {@code mismatchLabelKeys} is not supported, and selects no pod.
    */
   private boolean selects(JsonObject term, int rack) {
+    PodSeparation separation = new PodSeparation(observed.names(), observed.spec());
     Map<String, String> labels = new TreeMap<>(observed.spec().pod().metadata().labels());
-    labels.putAll(observed.names().rackLabels(rack));
-    JsonObject selector = term.map("labelSelector");
+    // An edit that lets the pods share nodes may not have reached the pod template yet.
+    labels.putAll(
+        after().podAntiAffinity().contains(separation.term())
+            ? observed.names().rackLabels(rack)
+            : separation.podLabels(rack));
     return term.has("labelSelector")
         && !term.has("matchLabelKeys")
         && !term.has("mismatchLabelKeys")
-        && labels.entrySet().containsAll(selector.map("matchLabels").texts().entrySet())
-        && selector
-            .objects("matchExpressions")
-            .allMatch(
-                one ->
-                    one.has("operator", "In")
-                        && one.text("key")
-                            .map(labels::get)
-                            .filter(one.list("values").texts()::contains)
-                            .isPresent());
+        && PodSelector.selects(term.map("labelSelector"), labels);
   }
 
   private Optional<JsonObject> nodeOf(String member) {

@@ -327,7 +327,7 @@ public final class PendingPods {
   private Optional<Problem> pending(ObservedPod pod, Instant now) {
     Advice advice =
         pod.awaitsNode() && !topology.isSurplus(pod.name())
-            ? Advice.of(remedy(pod) + ", or relax its requests and constraints")
+            ? Advice.of(remedy(pod) + alternativeToNode(pod))
             : Reason.POD_PENDING.advice();
     return topology
         .forPod(pod.name())
@@ -337,6 +337,20 @@ public final class PendingPods {
             text ->
                 problem(Reason.POD_PENDING, pod.name(), text, advice)
                     .withSeverity(severityOfWait(pod, now)));
+  }
+
+  /** Returns how a pod could be scheduled without another Kubernetes node. */
+  private String alternativeToNode(ObservedPod pod) {
+    PodSeparation separation = new PodSeparation(observed.names(), observed.spec());
+    // The scheduler names the anti-affinity only for nodes that meet the pod's other needs.
+    boolean isKeptApart = pod.problem().filter(text -> text.contains("anti-affinity")).isPresent();
+    if (!isKeptApart || !separation.canBeLifted(observed.resource().rack(pod.rack()))) {
+      return ", or relax its requests and constraints";
+    }
+    return (", because each of the %d pods needs its own node; or set spec.podSpec.multiPodPerHost"
+            + " to true, which restarts the pods and lets one failed machine take all replicas of"
+            + " a record")
+        .formatted(topology.pods().size());
   }
 
   /**

@@ -113,7 +113,8 @@ class NodeBlockListPolicyTest {
   @Test
   @Tag("F131")
   void movesPodsOneAtATime() {
-    TestCluster cluster = blocking("a", "b", "c");
+    TestCluster cluster =
+        blocking("a", "b", "c").withKubernetesNodes(Set.of("a", "b", "c", "d", "e"), Map.of());
     assertThat(takenSoon(cluster)).containsExactly("demo-0-2");
 
     cluster.addPod("demo-0-2", 0, "AB1").on("d").server(ServerContainerState.RUNNING);

@@ -335,7 +335,7 @@ class AccessAddressPolicyTest {
       Optional<String> external, Map<String, String> annotations) {
     return new Reading.Known<>(
         new KubernetesNodeAddresses(
-            "n1", Optional.empty(), external, new TreeMap<>(annotations), "", false));
+            "n1", Optional.empty(), external, new TreeMap<>(annotations), "", false, false));
   }
 
   private static ObservedObject service(String body) {

@@ -54,7 +54,7 @@ class AdviceTest {
         "3|evicted_objects=9 storage-engine.evict-used-pct=50 nsup-period=120 data_used_pct=50|raise spec.size to \\d.*"
       })
   void allProblemsOfAFullNamespaceHaveOneActionWithANumber(int size, String values, String action) {
-    start(size, "");
+    start(size, "podSpec: {multiPodPerHost: true}");
     report("evicted_objects=0");
 
     report(values);

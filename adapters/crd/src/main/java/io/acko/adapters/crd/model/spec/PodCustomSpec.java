@@ -44,8 +44,10 @@ record PodCustomSpec(
     @JsonPropertyDescription("Use the host's network namespace. Defaults to false.")
         @Nullable Boolean hostNetwork,
     @JsonPropertyDescription(
-            "Allow several pods of this cluster on one Kubernetes node. Defaults to true, "
-                + "or to false if hostNetwork is true.")
+            "Allow several pods of this cluster on one Kubernetes node. In a new cluster, "
+                + "it defaults to false unless Kubernetes is a single machine, or the spec has its "
+                + "own rule for spreading the pods over nodes. In a cluster from release 0.1.0 or "
+                + "the Go operator, it defaults to true without hostNetwork.")
         @Nullable Boolean multiPodPerHost,
     @JsonPropertyDescription("Seconds that a pod has to shut down. Defaults to 60.")
         @Nullable Long terminationGracePeriodSeconds,

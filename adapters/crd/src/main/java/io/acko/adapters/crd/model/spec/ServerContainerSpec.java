@@ -14,7 +14,7 @@ record ServerContainerSpec(
     @JsonPropertyDescription(
             "CPU and memory requests and limits of the Aerospike container and the "
                 + "operator's init containers. By default, each pod of a new cluster requests "
-                + "200m CPU. Its default memory request is 300Mi plus the data size of the "
+                + "500m CPU, or 200m without a required anti-affinity. Its default memory request is 300Mi plus the data size of the "
                 + "in-memory Aerospike namespaces.")
         @SchemaFrom(type = ResourceRequirements.class)
         @Nullable JsonNode resources,

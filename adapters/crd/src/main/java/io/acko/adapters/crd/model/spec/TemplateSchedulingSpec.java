@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 record TemplateSchedulingSpec(
     @JsonPropertyDescription(
             "Whether two pods may run on the same Kubernetes node: none allows it, "
-                + "preferred avoids it, required forbids it.")
+                + "preferred avoids it, required forbids it. If unset, the default of the cluster's podSpec.multiPodPerHost applies.")
         @SchemaFrom(type = SchemaEnums.AntiAffinityLevel.class)
         @Nullable String podAntiAffinityLevel,
     @JsonPropertyDescription("Node affinity rules.") @SchemaFrom(type = NodeAffinity.class)
