@@ -133,7 +133,8 @@ public class SimulatedCluster {
 
   /**
    * Sets the number of Kubernetes nodes, before the start. They are named {@code host-a}, {@code
-   * host-b} and so on. The default is 9.
+   * host-b} and so on. The default is 9. Each pod needs its own node, unless the spec says
+   * otherwise or there is only one node, which then also is the control plane.
    */
   public SimulatedCluster withNodes(int count) {
     require(

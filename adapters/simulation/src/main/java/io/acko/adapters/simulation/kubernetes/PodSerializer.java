@@ -76,10 +76,15 @@ public final class PodSerializer {
 
   private List<JsonObject> conditions() {
     List<JsonObject> conditions = new ArrayList<>();
-    if (state.waitingReason().equals(PodState.UNSCHEDULABLE.waitingReason())) {
+    if (state.isUnschedulable()) {
       conditions.add(
           condition("PodScheduled", /* isTrue= */ false)
-              .put("reason", state.waitingReason())
+              .put("reason", PodState.UNSCHEDULABLE.waitingReason())
+              .putText(
+                  "message",
+                  Optional.of("node(s) didn't match pod anti-affinity rules")
+                      .filter(
+                          _ -> state.waitingReason().equals(PodState.KEPT_APART.waitingReason())))
               .build());
     }
     Optional<String> unreadySince = state.notReadySince().map(this::time);

@@ -59,16 +59,27 @@ public record PodState(
           "");
 
   /** A pod for which no Kubernetes node has room. */
-  public static final PodState UNSCHEDULABLE =
-      new PodState(
-          "",
-          "",
-          /* running= */ false,
-          /* containersReady= */ false,
-          /* gateOpen= */ false,
-          /* ready= */ false,
-          Optional.empty(),
-          "Unschedulable");
+  public static final PodState UNSCHEDULABLE = withoutNode("Unschedulable");
+
+  /** A pod that only a pod anti-affinity keeps off the Kubernetes nodes that have room for it. */
+  public static final PodState KEPT_APART = withoutNode("Unschedulable: anti-affinity");
+
+  private static PodState withoutNode(String why) {
+    return new PodState(
+        "",
+        "",
+        /* running= */ false,
+        /* containersReady= */ false,
+        /* gateOpen= */ false,
+        /* ready= */ false,
+        Optional.empty(),
+        why);
+  }
+
+  /** Returns whether the scheduler has found no Kubernetes node for the pod. */
+  public boolean isUnschedulable() {
+    return waitingReason.startsWith(UNSCHEDULABLE.waitingReason());
+  }
 
   public PodState(
       String node,

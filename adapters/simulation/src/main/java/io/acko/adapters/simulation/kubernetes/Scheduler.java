@@ -3,8 +3,11 @@ package io.acko.adapters.simulation.kubernetes;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.observation.PodSelector;
 import io.acko.domain.spec.AccessAddressType;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.PodSeparation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -31,6 +34,7 @@ final class Scheduler implements StoreChange.Listener {
   private final TreeMap<String, NodeCapacity> rooms = new TreeMap<>();
   private final ControllerQueue<ObjectKey> queue;
   private boolean hasExternalAddresses = true;
+  private Optional<String> controlPlane = Optional.empty();
 
   Scheduler(SimulationEngine engine, ObjectStore store, List<String> hosts) {
     this.store = store;
@@ -53,6 +57,10 @@ final class Scheduler implements StoreChange.Listener {
 
   void nodes(List<String> all) {
     nodes = List.copyOf(all);
+  }
+
+  void runControlPlaneOn(String host) {
+    controlPlane = Optional.of(host);
   }
 
   /** Cordons or uncordons a node. */
@@ -115,6 +123,9 @@ final class Scheduler implements StoreChange.Listener {
     JsonObject labels =
         JsonObject.ofTexts(
             Map.of(Rack.HOSTNAME_LABEL, host, Rack.ZONE_LABEL, SimulatedKubernetes.zoneOf(host)));
+    if (controlPlane.equals(Optional.of(host))) {
+      labels = labels.with("node-role.kubernetes.io/control-plane", JsonValue.of(""));
+    }
     List<JsonObject> taints =
         room.taint().stream()
             .map(key -> JsonObject.ofTexts(Map.of("key", key, "effect", "NoSchedule")))
@@ -177,8 +188,14 @@ final class Scheduler implements StoreChange.Listener {
 
   private void reportUnschedulable(StoredObject pod) {
     if (pod.pod().waitingReason().isEmpty()) {
+      boolean isKeptApart =
+          !isKeptOffAllNodes(pod) && withRoom(pod.spec(), _ -> false).findAny().isPresent();
       WriteCondition same = new WriteCondition(Optional.of(pod.uid()), Optional.empty());
-      store.updateStatus(StoreWriter.SCHEDULER, pod.key(), same, PodState.UNSCHEDULABLE);
+      store.updateStatus(
+          StoreWriter.SCHEDULER,
+          pod.key(),
+          same,
+          isKeptApart ? PodState.KEPT_APART : PodState.UNSCHEDULABLE);
     }
   }
 
@@ -188,14 +205,14 @@ final class Scheduler implements StoreChange.Listener {
         StoreWriter.SCHEDULER,
         pod.key(),
         same,
-        (pod.pod().equals(PodState.UNSCHEDULABLE) ? PodState.PENDING : pod.pod()).boundTo(host));
+        (pod.pod().isUnschedulable() ? PodState.PENDING : pod.pod()).boundTo(host));
   }
 
   private Optional<String> choose(StoredObject pod) {
     if (isKeptOffAllNodes(pod)) {
       return Optional.empty();
     }
-    return eligible(pod.spec(), _ -> false).min(Comparator.comparingLong(this::load));
+    return eligible(pod.key(), pod.written(), _ -> false).min(Comparator.comparingLong(this::load));
   }
 
   private boolean isKeptOffAllNodes(StoredObject pod) {
@@ -204,19 +221,19 @@ final class Scheduler implements StoreChange.Listener {
   }
 
   /**
-   * Returns whether a pod with this spec is certain to be scheduled once the given pod, and any
-   * deleted preflight pod, has left. A Kubernetes node does not count if a Pending pod waits for
-   * it, because the scheduler can bind that pod before the successor exists.
+   * Returns whether this successor is certain to be scheduled once the given pod, and any deleted
+   * preflight pod, has left. A Kubernetes node does not count if a Pending pod waits for it,
+   * because the scheduler can bind that pod before the successor exists.
    */
-  boolean hasNodeFor(JsonObject spec, ObjectKey replaced) {
+  boolean hasNodeFor(JsonObject successor, ObjectKey replaced) {
     Predicate<StoredObject> leaves =
         other -> other.key().equals(replaced) || (other.isPreflightPod() && other.terminating());
     List<String> awaited =
         store.list(Kinds.POD).stream()
             .filter(this::waitsForRoom)
-            .flatMap(pending -> eligible(pending.spec(), leaves))
+            .flatMap(pending -> eligible(pending.key(), pending.written(), leaves))
             .toList();
-    return eligible(spec, leaves).anyMatch(host -> !awaited.contains(host));
+    return eligible(replaced, successor, leaves).anyMatch(host -> !awaited.contains(host));
   }
 
   private boolean waitsForRoom(StoredObject pod) {
@@ -228,18 +245,29 @@ final class Scheduler implements StoreChange.Listener {
         && choose(pod).isEmpty();
   }
 
-  private Stream<String> eligible(JsonObject spec, Predicate<StoredObject> leaves) {
-    boolean alone = isAloneOnItsHost(spec);
+  /** Returns the nodes that can take a pod, given as its metadata and spec. */
+  private Stream<String> eligible(ObjectKey key, JsonObject pod, Predicate<StoredObject> leaves) {
+    return withRoom(pod.map("spec"), leaves)
+        .filter(
+            host ->
+                podsOn(host)
+                    .filter(other -> !leaves.test(other))
+                    .filter(other -> other.key().namespace().equals(key.namespace()))
+                    .map(StoredObject::written)
+                    .noneMatch(other -> repels(pod, other) || repels(other, pod)));
+  }
+
+  /** Returns the nodes that meet all needs of a pod, apart from the pod anti-affinity. */
+  private Stream<String> withRoom(JsonObject spec, Predicate<StoredObject> leaves) {
     return nodes.stream()
         .filter(
             host ->
                 !closed.contains(host) && !unreachable.containsKey(host) && mayRunOn(spec, host))
         .filter(
-            host -> {
-              List<StoredObject> others = podsOn(host).filter(leaves.negate()).toList();
-              return (!alone || others.stream().allMatch(StoredObject::isPreflightPod))
-                  && rooms.getOrDefault(host, NodeCapacity.DEFAULT).fits(spec, others.size());
-            });
+            host ->
+                rooms
+                    .getOrDefault(host, NodeCapacity.DEFAULT)
+                    .fits(spec, (int) podsOn(host).filter(leaves.negate()).count()));
   }
 
   /** Evaluates node affinity, limited to zones and to {@code NotIn} on node names. */
@@ -285,13 +313,16 @@ final class Scheduler implements StoreChange.Listener {
                     .isPresent());
   }
 
-  private static boolean isAloneOnItsHost(JsonObject spec) {
-    return spec
-        .map("affinity")
-        .map("podAntiAffinity")
-        .list("requiredDuringSchedulingIgnoredDuringExecution")
-        .maps()
-        .stream()
-        .anyMatch(term -> term.text("topologyKey").equals(Optional.of("kubernetes.io/hostname")));
+  /**
+   * Returns whether the required anti-affinity of a pod forbids another pod on its node. As in
+   * Kubernetes, that holds whichever of the two is scheduled first.
+   */
+  private static boolean repels(JsonObject pod, JsonObject other) {
+    return pod.objects("spec", "affinity", "podAntiAffinity", PodSeparation.REQUIRED)
+        .filter(term -> term.has("topologyKey", Rack.HOSTNAME_LABEL) && term.has("labelSelector"))
+        .anyMatch(
+            term ->
+                PodSelector.selects(
+                    term.map("labelSelector"), other.map("metadata").map("labels").texts()));
   }
 }

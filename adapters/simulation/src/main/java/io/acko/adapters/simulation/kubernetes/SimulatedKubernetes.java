@@ -13,6 +13,7 @@ import java.util.SortedSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** A simulated Kubernetes cluster: API server, watches, controllers, scheduler and kubelet. */
 public final class SimulatedKubernetes {
@@ -177,6 +178,17 @@ public final class SimulatedKubernetes {
     scheduler.nodes(names);
   }
 
+  /** Replaces the default Kubernetes nodes with up to 26, named {@code host-a} and so on. */
+  public void setNodeCount(int count) {
+    setNodes(IntStream.range(0, count).mapToObj(i -> "host-" + (char) ('a' + i)).toList());
+  }
+
+  /** Makes Kubernetes consist of one node that is also its control plane, as on a laptop. */
+  public void useSingleMachine() {
+    setNodeCount(1);
+    scheduler.runControlPlaneOn(HOSTS.getFirst());
+  }
+
   /** Returns all Kubernetes nodes. */
   public List<String> nodes() {
     return scheduler.nodes();
@@ -301,7 +313,7 @@ public final class SimulatedKubernetes {
         .map(WriteResponse.Rejected::message)
         .or(
             () ->
-                scheduler.hasNodeFor(successor.map("spec"), pod)
+                scheduler.hasNodeFor(successor, pod)
                     ? Optional.empty()
                     : Optional.of("no Kubernetes node is free for its successor"))
         .or(

@@ -6,7 +6,6 @@ import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.LifecycleSettings;
 import java.util.Collection;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -17,7 +16,8 @@ import java.util.TreeSet;
  *
  * @param ownMinimum whether the spec sets its own value
  * @param hibernates whether the cluster hibernates or resumes
- * @param supported whether the cluster has the latest defaults and starts its pods in parallel
+ * @param supported whether the cluster has the defaults of this operator and starts its pods in
+ *     parallel
  * @param expendable the Aerospike namespaces that are caches. A consent to data loss does not make
  *     a namespace expendable
  * @param replicationFactors the values that the spec sets, by Aerospike namespace
@@ -55,8 +55,7 @@ record MinimumPolicy(
             || cluster.clusterStatus().operatorState().hibernation().isPresent();
     boolean supported =
         !isOrdered(spec.map("podSpec"))
-            && statefulSets.stream()
-                .allMatch(set -> hasLatestDefaults(set) && !isOrdered(set.spec()));
+            && statefulSets.stream().allMatch(set -> hasOwnDefaults(set) && !isOrdered(set.spec()));
     return new MinimumPolicy(ownMinimum, hibernates, supported, expendable, factors);
   }
 
@@ -82,9 +81,7 @@ record MinimumPolicy(
     return spec.has("podManagementPolicy", "OrderedReady");
   }
 
-  private static boolean hasLatestDefaults(StoredObject statefulSet) {
-    return statefulSet
-        .annotation(ClusterDefaults.ANNOTATION)
-        .equals(Optional.of(String.valueOf(ClusterDefaults.latest("").version())));
+  private static boolean hasOwnDefaults(StoredObject statefulSet) {
+    return statefulSet.annotation(ClusterDefaults.ANNOTATION).isPresent();
   }
 }

@@ -20,6 +20,12 @@ final class RandomCluster {
   /** The percentage of runs for each replication factor, from 1 to 3. */
   private static final int[] REPLICATION_FACTORS = {10, 75, 15};
 
+  /** Eight pods each have a Kubernetes node, even while some nodes are drained or lost. */
+  private static final int MACHINES = 12;
+
+  /** Edits of the racks can put all pods into one of the three zones. */
+  private static final int MACHINES_WITH_ZONES = 26;
+
   private static final Duration SLOW_POLL_INTERVAL = Duration.ofSeconds(8);
   private static final Duration CREATION = Duration.ofMinutes(20);
 
@@ -119,11 +125,16 @@ final class RandomCluster {
 
   private void choosePlacement() {
     RandomStream places = env.engine().seed().stream("placement");
-    if (scheduler.flag("cluster", "three machines", places.happens(0.2))) {
-      env.kubernetes().setNodes(env.kubernetes().nodes().subList(0, 3));
-    }
-    if (scheduler.flag("cluster", "zones", spec.racks() > 1 && places.happens(0.3))) {
+    boolean sharesMachines = scheduler.flag("cluster", "three machines", places.happens(0.2));
+    boolean hasZones = scheduler.flag("cluster", "zones", spec.racks() > 1 && places.happens(0.3));
+    if (hasZones) {
       spec.zones(true).size(spec.size() + spec.size() % 2);
+    }
+    if (sharesMachines) {
+      spec.shareMachines();
+      env.kubernetes().setNodeCount(3);
+    } else {
+      env.kubernetes().setNodeCount(hasZones ? MACHINES_WITH_ZONES : MACHINES);
     }
   }
 

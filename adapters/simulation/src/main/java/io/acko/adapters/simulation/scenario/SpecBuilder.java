@@ -25,6 +25,7 @@ public final class SpecBuilder {
   private int replicationFactor = 2;
   private boolean batches;
   private boolean zones;
+  private boolean sharesMachines;
   private List<String> namespaces = List.of("test");
   private String image = "aerospike:ce-8.1.1.1";
   private String registry = "";
@@ -126,6 +127,12 @@ public final class SpecBuilder {
   /** Sets whether each rack requires a zone. */
   SpecBuilder zones(boolean on) {
     zones = on;
+    return this;
+  }
+
+  /** Lets several pods run on one Kubernetes node. */
+  public SpecBuilder shareMachines() {
+    sharesMachines = true;
     return this;
   }
 
@@ -395,6 +402,9 @@ public final class SpecBuilder {
     JsonObject podSpec =
         JsonObject.build()
             .put("podManagementPolicy", podManagement)
+            .put(
+                "multiPodPerHost",
+                Optional.<JsonValue>of(JsonValue.of(true)).filter(_ -> sharesMachines))
             .putUnlessEmpty("aerospikeContainer", server)
             .putUnlessEmpty(
                 "nodeSelector",

@@ -358,7 +358,7 @@ class HistoryScenarioTest {
   @Tag("full")
   void sharedMachineIsAProblemOnceThereAreOthersUntilItsRemedyIsApplied() {
     List<String> all = cluster.env().kubernetes().nodes();
-    cluster.env().kubernetes().setNodes(all.subList(0, 1));
+    cluster.env().kubernetes().useSingleMachine();
     create();
     assertThat(tolerance().lostWithNode()).containsEntry("host-a", 100);
     assertThat(cluster.status().problem(Reason.REPLICAS_ON_ONE_NODE)).isEmpty();
@@ -394,7 +394,7 @@ class HistoryScenarioTest {
         .injectedBug(
             InjectedBugs.alteringStatus(
                 status -> status.toBuilder().faultTolerance(Optional.of(claim)).build()));
-    cluster.env().kubernetes().setNodes(List.of("host-a"));
+    cluster.env().kubernetes().useSingleMachine();
     create();
     request();
 

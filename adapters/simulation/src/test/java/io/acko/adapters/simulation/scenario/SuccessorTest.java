@@ -97,7 +97,7 @@ class SuccessorTest {
 
     requireWait("no Kubernetes node is ready and not cordoned");
 
-    kubernetes.cordon(kubernetes.nodes().getLast(), false);
+    kubernetes.nodes().reversed().stream().limit(3).forEach(node -> kubernetes.cordon(node, false));
     requireRestart();
   }
 

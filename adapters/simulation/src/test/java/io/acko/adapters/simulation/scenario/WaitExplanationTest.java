@@ -103,7 +103,7 @@ class WaitExplanationTest {
 
     awaitReason("demo-0-0: Unschedulable");
 
-    env.kubernetes().cordon("host-a", false);
+    env.kubernetes().nodes().forEach(host -> env.kubernetes().cordon(host, false));
     cluster.awaitPhase(ClusterPhase.COMPLETED);
   }
 

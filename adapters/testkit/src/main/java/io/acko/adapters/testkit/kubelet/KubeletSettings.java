@@ -9,10 +9,10 @@ package io.acko.adapters.testkit.kubelet;
 public record KubeletSettings(
     int nodes, int zones, int addressBlock, String storageClass, PodTiming timing, PodHooks hooks) {
 
-  /** Returns three healthy nodes in three zones. */
+  /** Returns eight healthy nodes in three zones: one for each pod of the largest cluster. */
   public static KubeletSettings standard() {
     int block = AddressBlock.ofThisProcess();
-    return new KubeletSettings(3, 3, block, "simulated", PodTiming.quick(), PodHooks.none());
+    return new KubeletSettings(8, 3, block, "simulated", PodTiming.quick(), PodHooks.none());
   }
 
   public KubeletSettings withNodes(int number, int inZones) {

@@ -13,6 +13,7 @@ import io.acko.adapters.simulation.operator.OperatorProcess;
 import io.acko.adapters.simulation.operator.SimulatedLease;
 import io.acko.adapters.simulation.operator.SimulatedOperator;
 import io.acko.adapters.simulation.scenario.DataLossApprovals;
+import io.acko.adapters.simulation.scenario.script.Script;
 import io.acko.adapters.simulation.scenario.timeline.EventLog;
 import io.acko.adapters.simulation.scenario.timeline.EventLog.Entry;
 import io.acko.adapters.simulation.scenario.timeline.EventLogRecorder;
@@ -47,6 +48,8 @@ public final class PlanSimulation {
     this.cluster = cluster;
     engine = new SimulationEngine(new Seed(seed));
     kubernetes = new SimulatedKubernetes(engine);
+    // Each pod needs its own Kubernetes node, and the racks may put all pods into one zone.
+    kubernetes.setNodeCount(Script.MAX_NODES);
     aerospike = new SimulatedAerospike(engine, kubernetes.store());
     kubernetes.setStartupCheck(aerospike::startupFailure);
     aerospike.lockDataFiles(kubernetes);

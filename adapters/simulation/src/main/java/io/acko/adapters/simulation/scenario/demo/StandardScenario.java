@@ -20,11 +20,8 @@ public enum StandardScenario {
   DRAIN,
   LOST_MACHINE;
 
-  /**
-   * The number of Kubernetes nodes. Each of the three zones has a spare node even if it runs three
-   * pods.
-   */
-  private static final int NODES = 12;
+  /** Each pod needs its own Kubernetes node, and the racks may put all pods into one zone. */
+  private static final int NODES = Script.MAX_NODES;
 
   /**
    * Slows the simulated migrations, so that a server needs about a minute to send all its

@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import java.util.stream.IntStream;
 
 /** The Kubernetes nodes of a scenario, which can be drained, failed and restored. */
 public final class ScriptedNodes {
@@ -47,13 +46,13 @@ public final class ScriptedNodes {
   ScriptedNodes(SimulationEnvironment env, int count, BiConsumer<EventLog.Actor, String> timeline) {
     this.env = env;
     this.timeline = timeline;
-    names = names(count);
     evictions = new EvictionApi(env.kubernetes().store());
-    env.kubernetes().setNodes(names);
-  }
-
-  private static List<String> names(int count) {
-    return IntStream.range(0, count).mapToObj(i -> "host-" + (char) ('a' + i)).toList();
+    if (count == 1) {
+      env.kubernetes().useSingleMachine();
+    } else {
+      env.kubernetes().setNodeCount(count);
+    }
+    names = env.kubernetes().nodes();
   }
 
   /** Resolves a node name or a pod name to a Kubernetes node. */

@@ -255,7 +255,7 @@ final class ClusterUnderTest implements MeshListener {
 
   private boolean lacksMachine(int pod) {
     return pod(pod)
-        .filter(object -> object.pod().equals(PodState.UNSCHEDULABLE))
+        .filter(object -> object.pod().isUnschedulable())
         .flatMap(object -> env.kubernetes().obstacleToSuccessor(object.key()))
         .isPresent();
   }
