@@ -168,15 +168,15 @@ jobs:
         # A node image works only with the kind release that lists its digest.
         include:
           - kubernetes: "1.30"
-            server: aerospike:ce-8.0.0.9
+            server: docker.io/library/aerospike:ce-8.0.0.9
             kind: v0.29.0
             node: kindest/node:v1.30.13@sha256:397209b3d947d154f6641f2d0ce8d473732bd91c87d9575ade99049aa33cd648
           - kubernetes: "1.37"
-            server: aerospike:ce-8.1.2.5
+            server: docker.io/library/aerospike:ce-8.1.2.5
             kind: v0.33.0
             node: kindest/node:v1.37.0@sha256:a1ed56cfb0e7b93589bdf97c8cd566405a265939e3620fc4f5de89adff580ae5
           - kubernetes: "1.37"
-            server: aerospike:ce-8.2.0.2
+            server: docker.io/library/aerospike:ce-8.2.0.2
             untested: true
             kind: v0.33.0
             node: kindest/node:v1.37.0@sha256:a1ed56cfb0e7b93589bdf97c8cd566405a265939e3620fc4f5de89adff580ae5

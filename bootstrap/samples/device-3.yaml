@@ -6,7 +6,7 @@ metadata:
   name: device-3
 spec:
   size: 3
-  image: aerospike:ce-8.1.2.5
+  image: docker.io/library/aerospike:ce-8.1.2.5
   lifecycle:
     onPlannedRestart: Refill # deleted records stay deleted when the operator restarts a pod
   storage:

@@ -5,7 +5,7 @@ metadata:
   name: reached
 spec:
   size: 3
-  image: aerospike:ce-8.1.2.5
+  image: docker.io/library/aerospike:ce-8.1.2.5
   podService: {serviceType: NodePort}
   seedsFinderServices: {loadBalancer: {}}
   aerospikeNetworkPolicy: {accessType: pod, alternateAccessType: hostExternal}

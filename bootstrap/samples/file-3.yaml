@@ -5,7 +5,7 @@ metadata:
   name: file-3
 spec:
   size: 3
-  image: aerospike:ce-8.1.2.5
+  image: docker.io/library/aerospike:ce-8.1.2.5
   lifecycle:
     onPlannedRestart: Refill # deleted records stay deleted when the operator restarts a pod
   storage:

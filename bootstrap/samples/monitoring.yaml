@@ -7,7 +7,7 @@ metadata:
   name: watched-3
 spec:
   size: 3
-  image: aerospike:ce-8.1.2.5
+  image: docker.io/library/aerospike:ce-8.1.2.5
   k8sNodeBlockList: [node-that-goes]
   podSpec:
     readinessGateEnabled: true
@@ -17,7 +17,7 @@ spec:
         limits: {memory: 2Gi}
   monitoring:
     enabled: true
-    exporterImage: aerospike/aerospike-prometheus-exporter:1.34.0
+    exporterImage: docker.io/aerospike/aerospike-prometheus-exporter:1.34.0
     port: 9200
     metricLabels: {team: 'it''s a "test"'}
     serviceMonitor: {enabled: true, labels: {team: db}}

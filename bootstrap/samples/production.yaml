@@ -6,7 +6,7 @@ metadata:
   name: production
 spec:
   size: 3
-  image: aerospike:ce-8.1.2.5
+  image: docker.io/library/aerospike:ce-8.1.2.5
   enableDynamicConfigUpdate: true
   lifecycle:
     onPlannedRestart: Refill
@@ -16,7 +16,6 @@ spec:
     allowedClients:
       - podSelector: {} # every pod in this Kubernetes namespace; narrow it to your applications
   podSpec:
-    multiPodPerHost: false
     metadata:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict: "false"

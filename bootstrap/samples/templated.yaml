@@ -6,15 +6,13 @@ metadata:
 spec:
   description: Three servers that keep everything in memory
   size: 3
-  image: aerospike:ce-8.1.2.5
+  image: docker.io/library/aerospike:ce-8.1.2.5
   resources:
     requests:
       cpu: 100m
       memory: 2Gi
     limits:
       memory: 2Gi
-  scheduling:
-    podAntiAffinityLevel: preferred
   aerospikeConfig:
     service:
       cgroup-mem-tracking: true

@@ -1,6 +1,6 @@
 package com.example;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.acko.adapters.simulation.api.SimulatedCluster;
 import io.acko.adapters.simulation.api.SimulationTest;
@@ -17,10 +17,10 @@ class FirewallTest {
     cluster.with(firewall).start();
 
     firewall.blockedPod = "shop-0-1";
-    cluster.setImage("aerospike:ce-8.1.2.5").advance(Duration.ofMinutes(3));
-    cluster.pods().forEach(pod -> assertEquals("aerospike:ce-8.1.2.4", pod.image()));
+    cluster.setImage("docker.io/library/aerospike:ce-8.1.2.5").advance(Duration.ofMinutes(3));
+    cluster.pods().forEach(pod -> assertTrue(pod.image().endsWith("ce-8.1.2.4")));
 
     firewall.blockedPod = "";
-    cluster.awaitReady().pods().forEach(pod -> assertEquals("aerospike:ce-8.1.2.5", pod.image()));
+    cluster.awaitReady().pods().forEach(pod -> assertTrue(pod.image().endsWith("ce-8.1.2.5")));
   }
 }

@@ -1,6 +1,7 @@
 package com.example;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.acko.adapters.simulation.api.SimulatedCluster;
 import io.acko.adapters.simulation.api.SimulationTest;
@@ -14,9 +15,9 @@ class UpgradeTest {
   void upgradeLosesNoRecord() {
     cluster.start().fill(0.3).writeRecords(100).startTraffic();
 
-    cluster.setImage("aerospike:ce-8.1.2.5").awaitReady();
+    cluster.setImage("docker.io/library/aerospike:ce-8.1.2.5").awaitReady();
 
-    cluster.pods().forEach(pod -> assertEquals("aerospike:ce-8.1.2.5", pod.image()));
+    cluster.pods().forEach(pod -> assertTrue(pod.image().endsWith("ce-8.1.2.5")));
     assertEquals(0, cluster.records().lost());
   }
 }

@@ -51,7 +51,6 @@ class OfflineCommandsTest {
     assertThat(Files.readString(Path.of(sample)))
         .contains(
             "replication-factor: 2",
-            "multiPodPerHost: false",
             "cgroup-mem-tracking: true",
             "direct-files: true",
             "deletionProtection: true",

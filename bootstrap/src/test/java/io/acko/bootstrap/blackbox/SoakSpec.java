@@ -24,7 +24,7 @@ record SoakSpec(
     boolean dynamic) {
   private static final List<String> IMAGES =
       List.of(
-          System.getProperty("e2e.soak-image", "aerospike:ce-8.1.1.1"),
+          System.getProperty("e2e.soak-image", "docker.io/library/aerospike:ce-8.1.1.1"),
           ClusterUnderTest.sample().<String>get("spec", "image"));
   private static final int MAX_SIZE = 5;
   private static final int MAX_RACKS = 3;

@@ -22,10 +22,12 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the support matrix with the workflow, the chart and the code. */
 class SupportMatrixTest {
-  /** A name and a tag that starts with a version, such as {@code rclone/rclone:1.73.3}. */
+  /**
+   * A name and a tag that starts with a version, such as {@code docker.io/rclone/rclone:1.73.3}.
+   */
   private static final Pattern IMAGE =
       Pattern.compile(
-          "(?<![\\w./:-])(?:[a-z][a-z0-9-]*/)?[a-z][a-z0-9-]+:(?:v|ce-)?\\d+[.-][\\w.-]*\\w(?:@sha256:\\w+)?");
+          "(?<![\\w./:-])(?:docker\\.io/)?(?:[a-z][a-z0-9-]*/)?[a-z][a-z0-9-]+:(?:v|ce-)?\\d+[.-][\\w.-]*\\w(?:@sha256:\\w+)?");
 
   /** Where an image is named that is really pulled, unlike those of simulated clusters. */
   private static final List<String> IMAGE_SOURCES =

@@ -85,7 +85,7 @@ class NightlyGateTest {
 
     assertThat(result.code()).isEqualTo(1);
     assertThat(result.out())
-        .containsPattern("cannot resolve aerospike/absctl:\\S+ eclipse-temurin:\\S+;");
+        .containsPattern("cannot resolve docker.io/aerospike/absctl:\\S+ eclipse-temurin:\\S+;");
   }
 
   private static String report(Path findings) throws IOException, InterruptedException {

@@ -6,7 +6,7 @@ metadata:
 spec:
   size: 3
   lifecycle: {hibernated: true, onPlannedRestart: Refill}
-  image: aerospike:ce-8.1.2.5
+  image: docker.io/library/aerospike:ce-8.1.2.5
   storage:
     volumes:
       - name: data
