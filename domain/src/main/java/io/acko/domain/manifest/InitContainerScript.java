@@ -1,6 +1,7 @@
 package io.acko.domain.manifest;
 
 import io.acko.domain.aerospike.config.AerospikeNodeId;
+import io.acko.domain.aerospike.config.LuaSandbox;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.StartupFiles;
@@ -19,6 +20,7 @@ final class InitContainerScript {
                   Map.entry("NODE_ADDRESSES_KEY", StartupFiles.NODE_ADDRESSES),
                   Map.entry("TIMEOUT_SECONDS", StartupFiles.OPERATOR_TIMEOUT.toSeconds()),
                   Map.entry("ADMIN_PORT_VARIABLE", AdminPort.VARIABLE),
+                  Map.entry("LUA_VARIABLE", LuaSandbox.VARIABLE),
                   Map.entry("NAMESPACE_KEY", StartupFiles.KUBERNETES_NAMESPACE),
                   Map.entry("MEMBERS_KEY", StartupFiles.MEMBERS),
                   Map.entry("REQUIRED_KEY", StartupFiles.REQUIRED_MEMBERS),

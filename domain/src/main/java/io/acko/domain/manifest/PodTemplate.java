@@ -6,6 +6,7 @@ import static io.acko.domain.manifest.ManifestFragments.env;
 import static io.acko.domain.manifest.ManifestFragments.envFromField;
 import static io.acko.domain.manifest.ManifestFragments.strings;
 
+import io.acko.domain.aerospike.config.LuaSandbox;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.config.ServerPort;
 import io.acko.domain.api.PersistedKey;
@@ -220,6 +221,9 @@ public record PodTemplate(
                 envFromField("NODE_IPS", "status.hostIPs"),
                 envFromField("NODE_NAME", "spec.nodeName")));
     adminPort().map(PodTemplate::adminPortVariable).ifPresent(variables::add);
+    if (names.defaults().sandboxesLua()) {
+      variables.add(env(LuaSandbox.VARIABLE, "true"));
+    }
     return withServerImage(
             ObjectNames.INIT_CONTAINER, "bash", "/configmap/" + PersistedKey.INIT_SCRIPT.key())
         .put("env", JsonArray.of(variables))

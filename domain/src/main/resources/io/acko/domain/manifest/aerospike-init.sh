@@ -117,6 +117,21 @@ if [[ -n ${__ADMIN_PORT_VARIABLE__:-} && $text != *$'\n\tadmin {'* ]] &&
   text=${text:1}
 fi
 
+# A server before 8.0.0.17 or 8.1.2.2 aborts on allow-unsafe-lua. After version 8, it needs no setting.
+has_lua_sandbox() {
+  local version numbers='build 8\.([0-9]+)\.([0-9]+)\.([0-9]+)'
+  version=$(/usr/bin/asd --version) && [[ $version =~ $numbers ]] || return
+  set -- "${BASH_REMATCH[@]:1}"
+  (($1 > 1 || ($1 == 1 && ($2 > 2 || ($2 == 2 && $3 >= 2))) || ($1 == 0 && $3 >= 17)))
+}
+if [[ -n ${__LUA_VARIABLE__:-} && $text != *$'\n\tallow-unsafe-lua '* ]] && has_lua_sandbox; then
+  section=$'\nmod-lua {\n'
+  text=$'\n'$text
+  if [[ $text != *"$section"* ]]; then text+="$section}"; fi
+  text=${text/"$section"/"$section"$'\tallow-unsafe-lua false\n'}
+  text=${text:1}
+fi
+
 # fill NAME VALUE: replaces NAME where it is a whole word.
 edge='[^[:alnum:]_]'
 fill() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.acko.domain.aerospike.config.AerospikeNodeId;
+import io.acko.domain.aerospike.config.LuaSandbox;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.StartupFiles;
@@ -289,5 +290,38 @@ class InitContainerScriptTest {
 
     assertThat(filledIn(plain, pod)).isEqualTo(added ? withAdmin : plain);
     assertThat(filledIn(withAdmin, pod)).isEqualTo(withAdmin);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "8.0.0.9,false",
+    "8.0.0.16,false",
+    "8.0.0.17,true",
+    "8.1.1.20,false",
+    "8.1.2.1,false",
+    "8.1.2.2,true",
+    "8.1.2.10-3-gabcdef0,true",
+    "8.1.3.0,true",
+    "8.2.0.2,true",
+    "unknown,false"
+  })
+  void sandboxesLuaIfTheServerHasTheSetting(String build, boolean added)
+      throws IOException, InterruptedException {
+    String plain = "network {\n}\n";
+
+    assertThat(filledIn(plain, Map.of(LuaSandbox.VARIABLE, "true", "BUILD", build)))
+        .isEqualTo(added ? plain + "mod-lua {\n\tallow-unsafe-lua false\n}\n" : plain);
+  }
+
+  @Test
+  void keepsTheLuaSettingsOfTheSpecAndOfEarlierClusters() throws IOException, InterruptedException {
+    Map<String, String> pod = Map.of(LuaSandbox.VARIABLE, "true", "BUILD", "8.1.2.5");
+    String cached = "mod-lua {\n\tcache-enabled false\n}\n";
+    String unsafe = "mod-lua {\n\tallow-unsafe-lua true\n}\n";
+
+    assertThat(filledIn(cached, pod))
+        .isEqualTo("mod-lua {\n\tallow-unsafe-lua false\n\tcache-enabled false\n}\n");
+    assertThat(filledIn(unsafe, pod)).isEqualTo(unsafe);
+    assertThat(filledIn(cached, Map.of("BUILD", "8.1.2.5"))).isEqualTo(cached);
   }
 }

@@ -233,9 +233,10 @@ public record ServerConfig(Optional<JsonObject> document) {
       ServerConfig next, ObjectNames names, ClusterSpec spec, boolean addsConsoleLog) {
     UnaryOperator<ConfFile> rendered =
         addsConsoleLog ? ServerConfig::withConsoleLog : UnaryOperator.identity();
+    UnaryOperator<JsonObject> inPod = config -> LuaSandbox.addTo(config, names.defaults());
     return ConfigDiff.between(
-        rendered.apply(conf(names, spec, UnaryOperator.identity())),
-        rendered.apply(next.conf(names, spec, UnaryOperator.identity())),
+        rendered.apply(conf(names, spec, inPod)),
+        rendered.apply(next.conf(names, spec, inPod)),
         table(spec));
   }
 
