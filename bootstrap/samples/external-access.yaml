@@ -7,7 +7,13 @@ spec:
   size: 3
   image: aerospike:ce-8.1.2.5
   podService: {serviceType: NodePort}
-  seedsFinderServices: {loadBalancer: {}}
+  seedsFinderServices:
+    loadBalancer:
+      loadBalancerSourceRanges: [203.0.113.0/24] # replace it with the addresses of your clients
+  networkPolicyConfig:
+    allowedClients:
+      - ipBlock: {cidr: 203.0.113.0/24} # the same addresses
+      - podSelector: {} # every pod of this namespace
   aerospikeNetworkPolicy: {accessType: pod, alternateAccessType: hostExternal}
   podSpec:
     aerospikeContainer:

@@ -1,4 +1,4 @@
-# A cluster with a NetworkPolicy that restricts the heartbeat and fabric ports to its own pods.
+# A cluster whose NetworkPolicy also admits the clients of another Kubernetes namespace.
 apiVersion: acko.io/v1alpha1
 kind: AerospikeCluster
 metadata:
@@ -7,10 +7,9 @@ spec:
   size: 3
   image: aerospike:ce-8.1.2.5
   networkPolicyConfig:
-    enabled: true
-    type: kubernetes
     allowedClients:
       - podSelector: {} # every pod of this namespace
+      - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: reports}}
   podSpec:
     aerospikeContainer:
       resources:

@@ -11,10 +11,6 @@ spec:
   lifecycle:
     onPlannedRestart: Refill
     deletionProtection: true
-  networkPolicyConfig:
-    enabled: true
-    allowedClients:
-      - podSelector: {} # every pod in this Kubernetes namespace; narrow it to your applications
   podSpec:
     multiPodPerHost: false
     metadata:
@@ -34,8 +30,6 @@ spec:
   aerospikeConfig:
     service:
       cgroup-mem-tracking: true
-    mod-lua:
-      allow-unsafe-lua: false
     namespaces:
       - name: app
         replication-factor: 2

@@ -1042,9 +1042,9 @@ spec:
                     description: "NetworkPolicy peers that may reach the client port.\
                       \ The cluster's pods, backup Jobs and all pods in the operator's\
                       \ Kubernetes namespace are always allowed. For a new cluster,\
-                      \ the default is all pods in the cluster's Kubernetes namespace.\
-                      \ With a NodePort or LoadBalancer Service, every address is\
-                      \ allowed until you list an ipBlock."
+                      \ the default is all pods in the cluster's Kubernetes namespace,\
+                      \ or no client if another NetworkPolicy selects the pods. Per-pod\
+                      \ Services of type NodePort or LoadBalancer require an ipBlock."
                     items:
                       properties:
                         ipBlock:
@@ -1120,7 +1120,8 @@ spec:
                     type: "array"
                   enabled:
                     description: "Create the network policy. Applied without a restart.\
-                      \ Defaults to false."
+                      \ Defaults to true, except with hostNetwork and for a cluster\
+                      \ that ACKO or release 0.1.0 created."
                     type: "boolean"
                   type:
                     default: "kubernetes"
@@ -1768,8 +1769,9 @@ spec:
                     type: "object"
                   serviceType:
                     description: "Type of the Services. NodePort and LoadBalancer\
-                      \ expose the pods outside the Kubernetes cluster. Defaults to\
-                      \ ClusterIP."
+                      \ expose the pods outside the Kubernetes cluster, and require\
+                      \ an ipBlock in networkPolicyConfig.allowedClients. Defaults\
+                      \ to ClusterIP."
                     enum:
                     - "ClusterIP"
                     - "LoadBalancer"
@@ -5311,7 +5313,9 @@ spec:
                       externalTrafficPolicy:
                         description: "Whether external traffic is routed to pods on\
                           \ any Kubernetes node (Cluster) or only on the receiving\
-                          \ one (Local)."
+                          \ one (Local). Defaults to Local, which keeps the client's\
+                          \ address, or to Cluster for a cluster that ACKO or release\
+                          \ 0.1.0 created."
                         enum:
                         - "Cluster"
                         - "Local"
@@ -5322,8 +5326,8 @@ spec:
                         description: "Additional labels for the Service."
                         type: "object"
                       loadBalancerSourceRanges:
-                        description: "CIDR ranges that may connect. If empty, all\
-                          \ addresses may connect."
+                        description: "CIDR ranges that may connect. Required; 0.0.0.0/0\
+                          \ admits everyone."
                         items:
                           maxLength: 4096
                           type: "string"
@@ -5847,6 +5851,10 @@ spec:
             default:
               observedGeneration: 0
             properties:
+              admittedClients:
+                description: "Which clients the network policy admits, and how to\
+                  \ admit others."
+                type: "string"
               aerospikeClusterSize:
                 description: "Cluster size reported by the Aerospike nodes. Absent\
                   \ if they disagree or do not respond."

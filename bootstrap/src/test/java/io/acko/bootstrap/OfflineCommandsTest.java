@@ -55,9 +55,7 @@ class OfflineCommandsTest {
             "cgroup-mem-tracking: true",
             "direct-files: true",
             "deletionProtection: true",
-            "onPlannedRestart: Refill",
-            "allowedClients:",
-            "allow-unsafe-lua: false");
+            "onPlannedRestart: Refill");
   }
 
   @Test

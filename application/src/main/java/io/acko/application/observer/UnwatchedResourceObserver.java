@@ -3,6 +3,7 @@ package io.acko.application.observer;
 import io.acko.application.port.kubernetes.ClusterObserver;
 import io.acko.application.port.kubernetes.UnwatchedResourceReader;
 import io.acko.domain.failure.ReadResult;
+import io.acko.domain.manifest.AdmittedClients;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.policy.preflight.Preflight;
@@ -38,7 +39,7 @@ public final class UnwatchedResourceObserver implements ClusterObserver {
       // blocks their eviction.
       query = query.withSelectorsOf(ObjectKind.POD_DISRUPTION_BUDGET);
     }
-    query = Preflight.addTo(query, cluster);
+    query = Preflight.addTo(AdmittedClients.addTo(query, cluster), cluster);
     return query.isEmpty()
         ? cluster
         : cluster.withUnwatched(unwatched.read(cluster.resource().key(), query));

@@ -28,6 +28,7 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.policy.preflight.SchedulingRoomSurvey;
+import io.acko.domain.policy.resources.NetworkIsolationPolicy;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
@@ -330,11 +331,15 @@ public final class ReconcileRun {
       Failure rejection = rejected.get(step);
       outcomes.add(
           rejection == null
-              ? Preflight.withAdvice(step, requests.runStep(resource(decision), step))
+              ? withAdvice(step, requests.runStep(resource(decision), step))
               : step.effectiveOutcome(new StepOutcome.Failed(rejection)));
       next = decision.plan().next(outcomes);
     }
     return new Progress.Continued<>(new Execution(decision, outcomes));
+  }
+
+  private static StepOutcome withAdvice(WriteStep step, StepOutcome outcome) {
+    return NetworkIsolationPolicy.withAdvice(step, Preflight.withAdvice(step, outcome));
   }
 
   // Stage 5: report.

@@ -66,6 +66,8 @@ class ReconcileRunTest {
             IoRequest.Write.class,
             IoRequest.Write.class,
             IoRequest.Write.class,
+            IoRequest.Write.class,
+            IoRequest.Write.class,
             IoRequest.RecordEvent.class,
             IoRequest.UpdateStatus.class);
   }
@@ -81,6 +83,8 @@ class ReconcileRunTest {
             IoRequest.Observe.class,
             IoRequest.DryRunApply.class,
             IoRequest.DryRunApply.class, // the closed PDB
+            IoRequest.Write.class,
+            IoRequest.Write.class,
             IoRequest.Write.class,
             IoRequest.Write.class,
             IoRequest.Write.class,
@@ -114,7 +118,7 @@ class ReconcileRunTest {
   @Test
   void remembersWrites() {
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
-    assertThat(memory.guard().written()).hasSize(5);
+    assertThat(memory.guard().written()).hasSize(7);
   }
 
   @Test
@@ -141,7 +145,7 @@ class ReconcileRunTest {
     rejections = _ -> Optional.of(new Failure.Throttled("busy", Optional.empty()));
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
     assertThat(requestTypes()).contains(IoRequest.DryRunApply.class, IoRequest.Write.class);
-    assertThat(memory.guard().written()).hasSize(5);
+    assertThat(memory.guard().written()).hasSize(7);
   }
 
   @Test

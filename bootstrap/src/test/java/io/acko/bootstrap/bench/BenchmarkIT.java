@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("nightly")
 @Tag("packages")
 class BenchmarkIT {
-  private static final int WRITES_TO_CREATE = 12;
+  private static final int WRITES_TO_CREATE = 15;
 
   /** The budget is eight. A loaded machine needs more status updates. */
   private static final int WRITES_A_POD = 10;

@@ -84,6 +84,11 @@ final class ClusterUnderTest implements AutoCloseable {
   /** Only creates the sample with this patch. */
   void create(String patch) {
     GenericKubernetesResource cluster = sample();
+    if (installation.connectsDirectly()) {
+      mergeSpec(
+          cluster,
+          "networkPolicyConfig: {allowedClients: [{podSelector: {}}, {ipBlock: {cidr: 0.0.0.0/0}}]}");
+    }
     mergeSpec(cluster, patch);
     Clusters.of(client).inNamespace(namespace()).resource(cluster).create();
   }

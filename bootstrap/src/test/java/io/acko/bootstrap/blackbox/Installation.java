@@ -67,6 +67,13 @@ final class Installation implements AutoCloseable {
         direct ? "to pod IPs" : "through port forwarding");
   }
 
+  /**
+   * Returns whether the suite connects to pod IPs, and is therefore subject to network policies.
+   */
+  boolean connectsDirectly() {
+    return proxy.isEmpty();
+  }
+
   KubernetesClient client() {
     return client;
   }

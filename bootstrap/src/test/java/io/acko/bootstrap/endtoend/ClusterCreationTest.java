@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the creation of a cluster. */
 @WithControlPlane(exclusive = true)
 class ClusterCreationTest {
-  private static final int WRITES_TO_CREATE = 12;
+  private static final int WRITES_TO_CREATE = 15;
 
   @Test
   @Tag("B074")
@@ -55,6 +55,8 @@ class ClusterCreationTest {
           .containsExactlyInAnyOrder(
               "services",
               "configmaps",
+              "networkpolicies",
+              "networkpolicies",
               "statefulsets",
               "poddisruptionbudgets",
               "poddisruptionbudgets");
@@ -62,7 +64,7 @@ class ClusterCreationTest {
           .filteredOn(entry -> !entry.isWrite() && !entry.dryRun())
           .describedAs("reads after API discovery and the informers' initial lists")
           .filteredOn(entry -> !entry.verb().equals("watch") && !explainsPendingPod(entry))
-          .filteredOn(entry -> !looksForCiliumCrd(entry))
+          .filteredOn(entry -> !looksForCiliumCrd(entry) && !looksForOtherPolicies(entry))
           // For the zones of the pods, and for a second PDB, which is repeated after 30 seconds.
           .extracting(entry -> entry.verb() + " " + entry.resource())
           .containsOnlyOnce("list nodes")
@@ -87,6 +89,11 @@ class ClusterCreationTest {
     return entry.verb().equals("list")
         && entry.resource().equals("ciliumnetworkpolicies")
         && entry.responseCode() == HttpURLConnection.HTTP_NOT_FOUND;
+  }
+
+  /** The first list precedes the dry runs. It is repeated only if the creation takes 30 seconds. */
+  private static boolean looksForOtherPolicies(AuditEntry entry) {
+    return entry.verb().equals("list") && entry.resource().equals("networkpolicies");
   }
 
   private static void matchesAckoLayout(OperatorFixture rig) {

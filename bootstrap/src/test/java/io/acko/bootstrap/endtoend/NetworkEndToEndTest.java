@@ -30,6 +30,8 @@ import org.junit.jupiter.api.Test;
 @WithControlPlane(exclusive = true)
 class NetworkEndToEndTest {
   private static final String NAME = "net";
+  private static final String EVERYONE =
+      "networkPolicyConfig: {allowedClients: [{ipBlock: {cidr: 0.0.0.0/0}}]}";
 
   @Test
   void podServicesFollowSpecAndPods(ControlPlane controlPlane) {
@@ -89,11 +91,11 @@ class NetworkEndToEndTest {
           rig,
           yaml(
               2,
-              "seedsFinderServices: {loadBalancer: {port: 3100, externalTrafficPolicy: Local,"
+              "seedsFinderServices: {loadBalancer: {port: 3100, externalTrafficPolicy: Cluster,"
                   + " annotations: {a: b}, loadBalancerSourceRanges: [10.0.0.0/8]}}"));
       Service made = Objects.requireNonNull(service(rig, NAME + "-lb"));
       assertThat(made.getSpec().getType()).isEqualTo("LoadBalancer");
-      assertThat(made.getSpec().getExternalTrafficPolicy()).isEqualTo("Local");
+      assertThat(made.getSpec().getExternalTrafficPolicy()).isEqualTo("Cluster");
       assertThat(made.getSpec().getLoadBalancerSourceRanges()).containsExactly("10.0.0.0/8");
       assertThat(made.getSpec().getPorts())
           .singleElement()
@@ -110,7 +112,8 @@ class NetworkEndToEndTest {
           _ -> rig.status(NAME, "seedsEndpoint").equals("198.51.100.1:3100"));
       IdleAssertions.assertNoWrites(rig);
 
-      rig.applyText(yaml(2, "seedsFinderServices: {loadBalancer: {}}"));
+      rig.applyText(
+          yaml(2, "seedsFinderServices: {loadBalancer: {loadBalancerSourceRanges: [0.0.0.0/0]}}"));
       await("the default settings")
           .atMost(OperatorFixture.TIMEOUT)
           .untilAsserted(
@@ -118,8 +121,9 @@ class NetworkEndToEndTest {
                 Service now = Objects.requireNonNull(service(rig, NAME + "-lb"));
                 assertThat(now.getSpec().getPorts()).singleElement();
                 assertThat(now.getSpec().getPorts().getFirst().getPort()).isEqualTo(3000);
-                assertThat(now.getSpec().getExternalTrafficPolicy()).isEqualTo("Cluster");
-                assertThat(now.getSpec().getLoadBalancerSourceRanges()).isNullOrEmpty();
+                assertThat(now.getSpec().getExternalTrafficPolicy()).isEqualTo("Local");
+                assertThat(now.getSpec().getLoadBalancerSourceRanges())
+                    .containsExactly("0.0.0.0/0");
                 assertThat(now.getMetadata().getAnnotations()).doesNotContainKey("a");
               });
 
@@ -321,7 +325,7 @@ class NetworkEndToEndTest {
         isRestoredWhenEdited(rig, ciliumPolicy(rig).orElseThrow());
         IdleAssertions.assertNoWrites(rig);
 
-        reach(rig, yaml(2, "disablePDB: false"));
+        reach(rig, yaml(2, "networkPolicyConfig: {enabled: false}"));
         await("gone").atMost(OperatorFixture.TIMEOUT).until(() -> ciliumPolicy(rig).isEmpty());
         assertThat(policy(rig)).isNull();
         assertThat(rig.condition(NAME, "Degraded")).isEmpty();
@@ -481,7 +485,7 @@ class NetworkEndToEndTest {
     """
         .replace("SIZE", String.valueOf(size))
         .replace("COPIES", String.valueOf(Math.min(2, size)))
-        .replace("MORE", more);
+        .replace("MORE", more.contains("serviceType") ? more + "\n  " + EVERYONE : more);
   }
 
   private static final String CILIUM =

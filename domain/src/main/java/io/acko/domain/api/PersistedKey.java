@@ -227,6 +227,24 @@ public enum PersistedKey {
       "a network policy",
       Writer.OPERATOR,
       "The Kubernetes namespace from which the policy admits the operator."),
+  OPERATOR_NETWORK(
+      Kind.ANNOTATION,
+      "acko.io/operator-network",
+      "a network policy",
+      Writer.OPERATOR,
+      "Says that the operator runs on the host network or outside Kubernetes, and from which addresses the policy admits it."),
+  OTHER_NETWORK_POLICY(
+      Kind.ANNOTATION,
+      "acko.io/other-network-policy",
+      "a network policy",
+      Writer.OPERATOR,
+      "Names another NetworkPolicy that selects the pods, because of which this policy admits no clients."),
+  ADMITTED_CLIENTS(
+      Kind.ANNOTATION,
+      "acko.io/admitted-clients",
+      "a network policy",
+      Writer.OPERATOR,
+      "Says which clients the policy admits. It is the source of status.admittedClients."),
   POD_PROFILE(
       Kind.ANNOTATION,
       "acko.io/pod-profile",

@@ -6,10 +6,11 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.OperatorLocation;
 import io.acko.domain.plan.Manifest;
+import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.CustomMetadata;
-import io.acko.domain.spec.NetworkSettings;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
@@ -27,16 +28,16 @@ import java.util.stream.Stream;
 /**
  * Builds the NetworkPolicy or CiliumNetworkPolicy of a cluster. Only the cluster's own pods may
  * reach the fabric and heartbeat ports. Only the allowed clients may reach the service port. Only
- * the operator and the cluster's pods may reach the admin port. The metrics port is open to all.
+ * the operator and the cluster's pods may reach the admin port. The metrics port is open to all,
+ * unless another policy decides who is admitted (see {@link AdmittedClients}).
  */
 public final class NetworkPolicyManifest {
-  /**
-   * The annotation that records the operator's Kubernetes namespace. It lets the CLI plan the same
-   * policy as the operator.
-   */
-  private static final String OPERATOR_NAMESPACE = PersistedKey.OPERATOR_NAMESPACE.key();
-
   private static final Pattern PORT = Pattern.compile("[0-9]{1,5}");
+  private static final int MAX_PORT = 65_535;
+
+  /** Stands for all Kubernetes nodes among the peers. Only Cilium can select them. */
+  private static final JsonObject NODES =
+      JsonObject.of("fromEntities", ManifestFragments.strings("host", "remote-node"));
 
   /**
    * A set of ports, and the NetworkPolicy peers that may reach them. Without peers, the ports are
@@ -51,28 +52,24 @@ public final class NetworkPolicyManifest {
     ClusterSpec spec = observed.spec();
     ObjectRef ref = observed.names().networkPolicy(kind);
     JsonObject pods = ManifestFragments.podSelector(observed.names());
-    String operator =
-        observed
-            .kubernetes()
-            .operatorNamespace()
-            .or(() -> observed.object(ref).flatMap(one -> one.annotation(OPERATOR_NAMESPACE)))
-            .orElse("acko-system");
+    ClusterDefaults defaults = observed.resource().defaults();
+    OperatorLocation location = operator(observed, ref);
+    List<JsonObject> operator = operatorPeers(location, kind);
+    AdmittedClients admitted = AdmittedClients.of(observed, observed.object(ref));
     boolean restricted =
-        spec.networking().allowedClients().isPresent()
-            || observed.resource().defaults().restrictsClients();
+        spec.networking().allowedClients().isPresent() || defaults.restrictsClients();
     Rule internal = new Rule(new TreeSet<>(), List.of(JsonObject.of("podSelector", pods)));
-    Rule clients = new Rule(new TreeSet<>(), clients(spec.networking(), pods, operator));
+    Rule clients = new Rule(new TreeSet<>(), clients(admitted, pods, operator));
     Rule admin =
         new Rule(
-            new TreeSet<>(), List.of(JsonObject.of("podSelector", pods), namespacePeer(operator)));
+            new TreeSet<>(), Stream.concat(internal.peers().stream(), operator.stream()).toList());
     Rule open = new Rule(new TreeSet<>(), List.of());
     Set<Integer> servicePorts = (restricted ? clients : open).ports();
     for (Rack rack : RemovedRacks.withDesired(observed)) {
       ServerConfig config = ServerConfig.of(spec, rack);
       internal.ports().addAll(List.of(config.fabricPort(), config.heartbeatPort()));
       servicePorts.add(config.servicePort());
-      AdminPort.of(spec, config, observed.resource().defaults())
-          .ifPresent(port -> admin.ports().add(port));
+      AdminPort.of(spec, config, defaults).ifPresent(port -> admin.ports().add(port));
     }
     internal.ports().addAll(earlierInternalPorts(observed, ref));
     // The operator must still reach pods that run with an earlier configuration.
@@ -80,15 +77,21 @@ public final class NetworkPolicyManifest {
     observed
         .pods()
         .forEach(pod -> pod.network().adminPort().ifPresent(port -> admin.ports().add(port)));
-    if (spec.monitoring().isEnabled()) {
+    if (spec.monitoring().isEnabled() && admitted.otherPolicy().isEmpty()) {
       open.ports().add(spec.monitoring().port());
+    }
+    if (defaults.hasNetworkPolicy()) {
+      sidecarPorts(spec)
+          .filter(port -> !internal.ports().contains(port) && !admin.ports().contains(port))
+          .forEach(clients.ports()::add);
     }
     Stream<Rule> rules =
         Stream.of(internal, admin, clients, open).filter(one -> !one.ports().isEmpty());
     JsonObject annotations =
-        restricted || !admin.ports().isEmpty()
-            ? JsonObject.of(OPERATOR_NAMESPACE, operator)
-            : JsonObject.EMPTY;
+        restricted || !admin.ports().isEmpty() ? location.annotations() : JsonObject.EMPTY;
+    if (defaults.hasNetworkPolicy()) {
+      annotations = annotations.overlaidBy(admitted.annotations());
+    }
     return ManifestFragments.owned(
         observed.resource(),
         ref,
@@ -156,27 +159,60 @@ public final class NetworkPolicyManifest {
                 .put("policyTypes", ManifestFragments.strings("Ingress")));
   }
 
+  /** Returns the TCP ports that the user's sidecars declare. */
+  private static Stream<Integer> sidecarPorts(ClusterSpec spec) {
+    return spec.pod().sidecars().stream()
+        .flatMap(container -> container.objects("ports"))
+        .filter(port -> port.text("protocol").orElse("TCP").equals("TCP"))
+        .flatMap(port -> port.integer("containerPort").stream())
+        .filter(port -> port > 0 && port <= MAX_PORT);
+  }
+
+  /** The policy of an earlier cluster stays as it is, and admits only the operator's namespace. */
+  private static OperatorLocation operator(ObservedCluster observed, ObjectRef policy) {
+    OperatorLocation location =
+        observed
+            .kubernetes()
+            .operator()
+            .orElseGet(() -> OperatorLocation.recordedIn(observed.object(policy)));
+    return observed.resource().defaults().hasNetworkPolicy()
+        ? location
+        : OperatorLocation.inPod(location.namespace());
+  }
+
   /**
-   * Returns the peers that may reach the service port. The operator is selected by its Kubernetes
-   * namespace and not by labels, because any tenant could put those labels on a pod.
+   * Returns the peers that match the operator. It is selected by its Kubernetes namespace and not
+   * by labels, because any tenant could put those labels on a pod. Off the pod network, only its
+   * addresses match.
    */
+  private static List<JsonObject> operatorPeers(OperatorLocation operator, ObjectKind kind) {
+    List<JsonObject> peers = new ArrayList<>();
+    if (operator.network() != OperatorLocation.Network.OUTSIDE) {
+      peers.add(namespacePeer(operator.namespace()));
+    }
+    if (operator.network() == OperatorLocation.Network.HOST
+        && kind == ObjectKind.CILIUM_NETWORK_POLICY) {
+      peers.add(NODES);
+    }
+    operator.addresses().forEach(address -> peers.add(ipBlock(address + "/32")));
+    return peers;
+  }
+
+  /** Returns the peers that may reach the service port. */
   private static List<JsonObject> clients(
-      NetworkSettings network, JsonObject pods, String operator) {
-    List<JsonObject> peers =
-        new ArrayList<>(
-            network
-                .allowedClients()
-                .map(JsonArray::maps)
-                .orElse(List.of(JsonObject.of("podSelector", JsonObject.EMPTY))));
+      AdmittedClients admitted, JsonObject pods, List<JsonObject> operator) {
+    List<JsonObject> peers = new ArrayList<>(admitted.peers());
     peers.add(JsonObject.of("podSelector", pods));
     peers.add(
         JsonObject.of(
             "podSelector", labelled(ObjectNames.NAME_LABEL, ObjectNames.JOB_APPLICATION)));
-    peers.add(namespacePeer(operator));
-    network
-        .externalClients()
-        .forEach(range -> peers.add(JsonObject.of("ipBlock", JsonObject.of("cidr", range))));
+    peers.addAll(operator);
+    admitted.ranges().forEach(range -> peers.add(ipBlock(range)));
     return peers;
+  }
+
+  private static JsonObject ipBlock(String range) {
+    return JsonObject.of("ipBlock", JsonObject.of("cidr", range));
   }
 
   private static JsonObject namespacePeer(String name) {
@@ -204,12 +240,16 @@ public final class NetworkPolicyManifest {
                 portList(rule.ports().stream().map(port -> JsonValue.of(port.toString())))));
     return rule.peers().isEmpty()
         ? Stream.of(ports)
-        : rule.peers().stream()
-            .map(
-                peer ->
-                    peer.has("ipBlock")
-                        ? ports.with("fromCIDRSet", JsonArray.of(peer.map("ipBlock")))
-                        : ports.with("fromEndpoints", JsonArray.of(ciliumSelector(peer))));
+        : rule.peers().stream().map(peer -> ports.overlaidBy(ciliumSource(peer)));
+  }
+
+  private static JsonObject ciliumSource(JsonObject peer) {
+    if (peer.equals(NODES)) {
+      return NODES;
+    }
+    return peer.has("ipBlock")
+        ? JsonObject.of("fromCIDRSet", JsonArray.of(peer.map("ipBlock")))
+        : JsonObject.of("fromEndpoints", JsonArray.of(ciliumSelector(peer)));
   }
 
   /**

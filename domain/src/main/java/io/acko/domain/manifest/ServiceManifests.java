@@ -13,6 +13,7 @@ import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.CustomMetadata;
 import io.acko.domain.spec.NetworkSettings;
+import io.acko.domain.spec.NetworkSettings.ServiceType;
 import io.acko.domain.spec.ObjectNames;
 import java.util.Arrays;
 import java.util.List;
@@ -27,6 +28,13 @@ public final class ServiceManifests {
    * cluster may default to IPv6.
    */
   private static final JsonArray IPV4 = ManifestFragments.strings("IPv4");
+
+  /**
+   * The traffic policy with which the network policy can tell external clients apart. With {@code
+   * Cluster}, they all seem to come from a Kubernetes node, and a pod's own node is always
+   * admitted.
+   */
+  private static final String KEEPS_CLIENT_ADDRESS = "Local";
 
   private ServiceManifests() {}
 
@@ -59,12 +67,20 @@ public final class ServiceManifests {
     CustomMetadata user = service.metadata();
     SortedMap<String, String> labels =
         ManifestFragments.labels(user.labels(), Map.of(ObjectNames.POD_SERVICE_LABEL, pod));
+    JsonObjectBuilder spec = JsonObject.build();
+    if (service.type() != ServiceType.CLUSTER_IP && owner.defaults().hasNetworkPolicy()) {
+      spec.put("externalTrafficPolicy", KEEPS_CLIENT_ADDRESS);
+      if (service.type() == ServiceType.LOAD_BALANCER) {
+        spec.putUnlessEmpty(
+            "loadBalancerSourceRanges",
+            JsonArray.ofTexts(owner.spec().networking().listedRanges()));
+      }
+    }
     return owned(
         owner,
         ObjectNames.podService(pod),
         new CustomMetadata(labels, user.annotations()),
-        JsonObject.build()
-            .put("type", service.type().text())
+        spec.put("type", service.type().text())
             .put("publishNotReadyAddresses", true)
             .put("ipFamilies", IPV4)
             .put("selector", JsonObject.of(ObjectNames.POD_NAME_LABEL, pod))
@@ -83,6 +99,7 @@ public final class ServiceManifests {
     if (includeUnready) {
       spec.put("publishNotReadyAddresses", true);
     }
+    String trafficPolicy = owner.defaults().hasNetworkPolicy() ? KEEPS_CLIENT_ADDRESS : "Cluster";
     return owned(
         owner,
         owner.names().seedService(),
@@ -92,7 +109,7 @@ public final class ServiceManifests {
             .put("selector", JsonObject.ofTexts(owner.names().selector()))
             .put("ports", clientPort(service.port(), service.targetPort()))
             // Always set, because the API server would otherwise keep the previous value.
-            .put("externalTrafficPolicy", service.externalTrafficPolicy())
+            .put("externalTrafficPolicy", service.externalTrafficPolicy().orElse(trafficPolicy))
             .putUnlessEmpty("loadBalancerSourceRanges", JsonArray.ofTexts(service.sourceRanges())));
   }
 

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
  * @param unwatched the resources that were read directly because they have no informer
  * @param openShift whether the API server has the security context constraints of OpenShift
  * @param backups the backups, restores and schedules that name the cluster
- * @param operatorNamespace where the operator runs; unknown to the CLI
+ * @param operator where the operator runs; unknown to the CLI
  * @param evictedPods the database pods that the watch has seen being evicted; they may no longer
  *     exist
  * @param forceDeletedPods the database pods that the watch has seen being deleted without a grace
@@ -46,7 +46,7 @@ public record KubernetesState(
     ObservedPreflight preflight,
     boolean openShift,
     List<BackupResource> backups,
-    Optional<String> operatorNamespace,
+    Optional<OperatorLocation> operator,
     Set<Uid> evictedPods,
     Set<Uid> forceDeletedPods,
     Optional<SuccessorFacts> successors,
@@ -102,8 +102,8 @@ public record KubernetesState(
     return with(copy -> copy.backups = others);
   }
 
-  KubernetesState withOperatorNamespace(String namespace) {
-    return with(copy -> copy.operatorNamespace = Optional.of(namespace));
+  KubernetesState withOperator(OperatorLocation location) {
+    return with(copy -> copy.operator = Optional.of(location));
   }
 
   KubernetesState withEvictedPods(Set<Uid> uids) {
@@ -138,7 +138,7 @@ public record KubernetesState(
     private ObservedPreflight preflight = preflight();
     private boolean openShift = openShift();
     private List<BackupResource> backups = backups();
-    private Optional<String> operatorNamespace = operatorNamespace();
+    private Optional<OperatorLocation> operator = operator();
     private Set<Uid> evictedPods = evictedPods();
     private Set<Uid> forceDeletedPods = forceDeletedPods();
     private Optional<SuccessorFacts> successors = successors();
@@ -155,7 +155,7 @@ public record KubernetesState(
           preflight,
           openShift,
           backups,
-          operatorNamespace,
+          operator,
           evictedPods,
           forceDeletedPods,
           successors,

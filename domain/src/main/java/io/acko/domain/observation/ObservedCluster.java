@@ -45,7 +45,7 @@ public record ObservedCluster(
             ObservedPreflight.NONE,
             /* openShift= */ false,
             /* backups= */ List.of(),
-            /* operatorNamespace= */ Optional.empty(),
+            /* operator= */ Optional.empty(),
             /* evictedPods= */ Set.of(),
             /* forceDeletedPods= */ Set.of(),
             /* successors= */ Optional.empty(),
@@ -202,8 +202,8 @@ public record ObservedCluster(
     return with(kubernetes.withOpenShift(openShift));
   }
 
-  public ObservedCluster withOperatorNamespace(String namespace) {
-    return with(kubernetes.withOperatorNamespace(namespace));
+  public ObservedCluster withOperator(OperatorLocation location) {
+    return with(kubernetes.withOperator(location));
   }
 
   public ObservedCluster withHosts(SortedMap<String, Reading<KubernetesNodeAddresses>> addresses) {
@@ -346,11 +346,22 @@ public record ObservedCluster(
     return volumes;
   }
 
+  /** Returns the kind of network policy that the cluster should have; empty if it needs none. */
+  public Optional<ObjectKind> networkPolicyKind() {
+    // After hostNetwork was removed from the spec, the pods leave that network one at a time.
+    boolean onHostNetwork =
+        spec().pod().hostNetwork()
+            || pods().stream()
+                .map(ObservedPod::network)
+                .anyMatch(pod -> pod.podIp().isPresent() && pod.podIp().equals(pod.hostIp()));
+    return spec().networking().policyKind(resource.defaults(), onHostNetwork);
+  }
+
   /**
    * Returns the kind of the requested network policy, if the API server does not serve that kind.
    */
   public Optional<ObjectKind> unservedNetworkPolicy() {
-    return spec().networking().policyKind().filter(kubernetes.unserved()::contains);
+    return networkPolicyKind().filter(kubernetes.unserved()::contains);
   }
 
   /**

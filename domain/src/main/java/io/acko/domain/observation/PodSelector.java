@@ -3,25 +3,33 @@ package io.acko.domain.observation;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * The pod selector of a PDB or a Service. The operator caches only objects that have the operator's
- * label. For the user's own PDBs and Services, the operator knows only the name and the selector.
+ * The pod selector of a PDB, a Service or a NetworkPolicy. The operator caches only objects that
+ * have the operator's label. For the user's own objects, the operator knows only the name and the
+ * selector.
  *
- * @param ref the PDB or the Service
+ * @param ref the object that has the selector
  * @param selector a Kubernetes label selector. If it has no requirement, it selects every pod
  */
 public record PodSelector(ObjectRef ref, JsonObject selector) {
 
   /**
-   * Reads a PDB or a Service. The result is empty if the object has no selector, and therefore
+   * Reads an object's selector. The result is empty if the object has no selector, and therefore
    * selects no pod. A PDB with an empty selector selects all pods, but a Service with an empty
-   * selector selects no pod.
+   * selector selects no pod. A NetworkPolicy counts only if it restricts incoming connections.
    */
   public static Optional<PodSelector> read(ObjectKind kind, JsonObject object) {
     ObjectRef ref = new ObjectRef(kind, object.text("metadata", "name").orElse(""));
+    if (kind == ObjectKind.NETWORK_POLICY) {
+      List<String> types = object.map("spec").list("policyTypes").texts();
+      return types.isEmpty() || types.contains("Ingress")
+          ? Optional.of(new PodSelector(ref, object.map("spec").map("podSelector")))
+          : Optional.empty();
+    }
     JsonObject selector = object.map("spec").map("selector");
     if (kind == ObjectKind.SERVICE) {
       return selector.texts().isEmpty()

@@ -28,8 +28,8 @@ import java.util.TreeSet;
  * @param healthOf the Kubernetes nodes whose health is needed
  * @param scheduling what to read to predict whether a pod could be scheduled; empty if no
  *     prediction is needed
- * @param selectorsOf the kinds (PDB, Service) to list in the Kubernetes namespace, in order to read
- *     their selectors
+ * @param selectorsOf the kinds (PDB, Service, NetworkPolicy) to list in the Kubernetes namespace,
+ *     in order to read their selectors
  */
 @Provisional
 public record UnwatchedResourceQuery(
@@ -188,7 +188,7 @@ public record UnwatchedResourceQuery(
     return refs;
   }
 
-  /** Returns a query that also reads the selectors of all PDBs, or of all Services. */
+  /** Returns a query that also reads the selectors of all objects of a kind. */
   public UnwatchedResourceQuery withSelectorsOf(ObjectKind kind) {
     Set<ObjectKind> kinds = new TreeSet<>(selectorsOf);
     kinds.add(kind);

@@ -31,7 +31,8 @@ import java.util.TreeSet;
  * @param scheduling the data that predicts whether a pod could be scheduled; empty if it was not
  *     requested
  * @param selectors for each requested kind, its objects in the Kubernetes namespace that have a
- *     selector, including the operator's own objects. The list of PDBs can be half a minute old
+ *     selector, including the operator's own objects. Lists of PDBs and NetworkPolicies can be half
+ *     a minute old
  */
 @Provisional(only = "NOT_QUERIED")
 public record UnwatchedResources(
@@ -115,7 +116,7 @@ public record UnwatchedResources(
     return objects.getOrDefault(ref, new ObjectLookup.Failed("not queried"));
   }
 
-  /** Returns a copy that also has the selectors of all PDBs, or of all Services. */
+  /** Returns a copy that also has the selectors of all objects of a kind. */
   public UnwatchedResources withSelectors(ObjectKind kind, Reading<List<PodSelector>> read) {
     Map<ObjectKind, Reading<List<PodSelector>>> all = new TreeMap<>(selectors);
     all.put(kind, read);

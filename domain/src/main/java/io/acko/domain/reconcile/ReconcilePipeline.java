@@ -179,6 +179,7 @@ final class ReconcilePipeline {
     plan.addProtective(new ReadinessGatePolicy());
     plan.addProtective(new PodDependenciesPolicy());
     plan.addProtective(new AccessAddressPolicy());
+    plan.addProtective(NetworkIsolationPolicy::admitOperator);
     plan.addProtective(new MigrationHoldPolicy());
     plan.addProtective(DISRUPTION_BUDGET);
     // A delayed write of a cancelled disruption must fail before another disruption starts.

@@ -7,6 +7,7 @@ import io.acko.domain.json.JsonValue;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The top-level fields of the spec that configure addresses, Services and network policies.
@@ -15,7 +16,8 @@ import java.util.Optional;
  *     {@code aerospikeNetworkPolicy}, in the order of {@link AccessAddressType}
  * @param ingressBandwidth {@code bandwidthConfig.ingress}, a Kubernetes quantity
  * @param egressBandwidth {@code bandwidthConfig.egress}, a Kubernetes quantity
- * @param policyKind from {@code networkPolicyConfig}; absent unless it is enabled
+ * @param policyEnabled {@code networkPolicyConfig.enabled}; see {@link #policyKind} for the default
+ * @param policyType the kind of policy that {@code networkPolicyConfig.type} selects
  * @param allowedClients NetworkPolicy peers, from {@code networkPolicyConfig}
  * @param podService present if each pod gets its own Service. An empty {@code podService} section
  *     is enough for that
@@ -25,11 +27,15 @@ public record NetworkSettings(
     List<AccessAddressSource> advertised,
     Optional<String> ingressBandwidth,
     Optional<String> egressBandwidth,
-    Optional<ObjectKind> policyKind,
+    Optional<Boolean> policyEnabled,
+    ObjectKind policyType,
     Optional<JsonArray> allowedClients,
     CustomMetadata headlessService,
     Optional<PodService> podService,
     Optional<SeedLoadBalancer> seedLoadBalancer) {
+
+  /** The address range that admits everyone. */
+  public static final String EVERY_ADDRESS = "0.0.0.0/0";
 
   /** The type of a Kubernetes Service. */
   public enum ServiceType implements ApiEnum {
@@ -65,7 +71,7 @@ public record NetworkSettings(
       CustomMetadata metadata,
       int port,
       int targetPort,
-      String externalTrafficPolicy,
+      Optional<String> externalTrafficPolicy,
       List<String> sourceRanges) {
 
     private static final int DEFAULT_PORT = 3000;
@@ -79,7 +85,7 @@ public record NetworkSettings(
           CustomMetadata.read(service),
           service.integer("port").orElse(DEFAULT_PORT),
           service.integer("targetPort").orElse(DEFAULT_PORT),
-          service.text("externalTrafficPolicy").orElse("Cluster"),
+          service.text("externalTrafficPolicy"),
           service.list("loadBalancerSourceRanges").texts());
     }
   }
@@ -91,13 +97,15 @@ public record NetworkSettings(
   static NetworkSettings read(JsonObject spec) {
     Optional<PodService> podService = spec.optionalMap("podService").map(PodService::read);
     ServiceType serviceType = podService.map(PodService::type).orElse(ServiceType.CLUSTER_IP);
+    JsonObject policy = spec.map("networkPolicyConfig");
     return new NetworkSettings(
         spec.optionalMap("aerospikeNetworkPolicy")
-            .map(policy -> readAdvertised(policy, serviceType))
+            .map(access -> readAdvertised(access, serviceType))
             .orElse(List.of()),
         spec.text("bandwidthConfig", "ingress"),
         spec.text("bandwidthConfig", "egress"),
-        readPolicyKind(spec.map("networkPolicyConfig")),
+        policy.text("enabled").map(_ -> policy.isTrue("enabled")),
+        policy.has("type", "cilium") ? ObjectKind.CILIUM_NETWORK_POLICY : ObjectKind.NETWORK_POLICY,
         spec.at("networkPolicyConfig", "allowedClients").map(JsonValue::asList),
         CustomMetadata.read(spec.map("headlessService").map("metadata")),
         podService,
@@ -111,28 +119,58 @@ public record NetworkSettings(
         .toList();
   }
 
-  private static Optional<ObjectKind> readPolicyKind(JsonObject config) {
-    if (!config.isTrue("enabled")) {
-      return Optional.empty();
-    }
-    boolean cilium = config.text("type").filter("cilium"::equals).isPresent();
-    return Optional.of(cilium ? ObjectKind.CILIUM_NETWORK_POLICY : ObjectKind.NETWORK_POLICY);
+  /**
+   * Returns the kind of the cluster's network policy; empty if it has none.
+   *
+   * @param onHostNetwork whether a pod uses the host network. There is then no policy by default,
+   *     because no selector matches such a pod, so a policy could only cut it off from its peers
+   */
+  public Optional<ObjectKind> policyKind(ClusterDefaults defaults, boolean onHostNetwork) {
+    return policyEnabled.orElse(defaults.hasNetworkPolicy() && !onHostNetwork)
+        ? Optional.of(policyType)
+        : Optional.empty();
+  }
+
+  /** Returns whether the pods have Services of type NodePort or LoadBalancer. */
+  public boolean hasExternalPodServices() {
+    return podService.filter(one -> one.type() != ServiceType.CLUSTER_IP).isPresent();
+  }
+
+  /** Returns whether a Service is reachable from outside Kubernetes. */
+  public boolean isExternal() {
+    return seedLoadBalancer.isPresent() || hasExternalPodServices();
+  }
+
+  /** Returns the IPv4 ranges in {@code allowedClients}. The Services have no IPv6 address. */
+  public List<String> listedRanges() {
+    return ipBlocks()
+        .flatMap(block -> block.nonEmptyText("cidr").stream())
+        .filter(range -> !range.contains(":"))
+        .toList();
   }
 
   /**
-   * Returns the address ranges that the network policy must admit for external clients. The result
-   * is empty if there is no LoadBalancer or NodePort Service, or if the user has listed address
-   * ranges in {@code allowedClients}.
+   * Returns the address ranges that the network policy admits for external clients, in addition to
+   * {@code allowedClients}. The result is empty if no Service is reachable from outside, or if
+   * {@code allowedClients} has address ranges.
    */
-  public List<String> externalClients() {
-    boolean listed =
-        allowedClients.orElse(JsonArray.EMPTY).maps().stream()
-            .anyMatch(peer -> peer.has("ipBlock"));
-    boolean external =
-        seedLoadBalancer.isPresent()
-            || podService.filter(one -> one.type() != ServiceType.CLUSTER_IP).isPresent();
-    // Admit every address, because most Services replace the client's address with the address of a
-    // Kubernetes node.
-    return external && !listed ? List.of("0.0.0.0/0") : List.of();
+  public List<String> externalClients(ClusterDefaults defaults) {
+    if (!isExternal() || ipBlocks().findAny().isPresent()) {
+      return List.of();
+    }
+    // The Services of an earlier cluster replace the client's address with the address of a
+    // Kubernetes node, so its policy cannot tell the clients apart.
+    return defaults.hasNetworkPolicy()
+        ? seedLoadBalancer.stream()
+            .flatMap(seed -> seed.sourceRanges().stream())
+            .map(String::strip)
+            .toList()
+        : List.of(EVERY_ADDRESS);
+  }
+
+  private Stream<JsonObject> ipBlocks() {
+    return allowedClients.orElse(JsonArray.EMPTY).maps().stream()
+        .filter(peer -> peer.has("ipBlock"))
+        .map(peer -> peer.map("ipBlock"));
   }
 }

@@ -28,6 +28,7 @@ import java.util.SortedMap;
  * @param operatorState the state that must survive an operator restart
  * @param templateSnapshot the snapshot of the template that the cluster uses
  * @param seedsEndpoint the seed address for clients outside the Kubernetes cluster
+ * @param admittedClients whom the network policy admits, and how to admit others
  * @param restarts the most recent restarts, newest first
  * @param namespaces the usage of each Aerospike namespace
  * @param progress present while pods are restarted, added or removed, or partitions migrate
@@ -62,6 +63,7 @@ public record ClusterStatus(
     PersistedOperatorState operatorState,
     Optional<TemplateSnapshot> templateSnapshot,
     Optional<String> seedsEndpoint,
+    Optional<String> admittedClients,
     List<PodRestart> restarts,
     SortedMap<String, NamespaceStatus> namespaces,
     Optional<ChangeProgress> progress,
@@ -186,6 +188,7 @@ public record ClusterStatus(
         .operatorState(operatorState)
         .templateSnapshot(templateSnapshot)
         .seedsEndpoint(seedsEndpoint)
+        .admittedClients(admittedClients)
         .restarts(restarts)
         .namespaces(namespaces)
         .progress(progress)
@@ -221,6 +224,7 @@ public record ClusterStatus(
     private PersistedOperatorState operatorState = PersistedOperatorState.EMPTY;
     private Optional<TemplateSnapshot> templateSnapshot = Optional.empty();
     private Optional<String> seedsEndpoint = Optional.empty();
+    private Optional<String> admittedClients = Optional.empty();
     private List<PodRestart> restarts = List.of();
     private SortedMap<String, NamespaceStatus> namespaces = Collections.emptySortedMap();
     private Optional<ChangeProgress> progress = Optional.empty();
@@ -347,6 +351,11 @@ public record ClusterStatus(
       return this;
     }
 
+    public Builder admittedClients(Optional<String> value) {
+      admittedClients = value;
+      return this;
+    }
+
     public Builder restarts(List<PodRestart> value) {
       restarts = value;
       return this;
@@ -412,6 +421,7 @@ public record ClusterStatus(
           operatorState,
           templateSnapshot,
           seedsEndpoint,
+          admittedClients,
           restarts,
           namespaces,
           progress,

@@ -191,7 +191,7 @@ public enum Reason implements ApiEnum {
   NETWORK_POLICY_MISSING(
       "NetworkPolicyMissing",
       Category.BLOCKED,
-      "a new cluster creates no pod without the network policy that its spec requests, because the database has no authentication",
+      "a new cluster creates no pod without its network policy, because the database has no authentication",
       "install Cilium and let the operator list its policies, or set spec.networkPolicyConfig.type to kubernetes"),
   LOST_SERVER_STILL_RUNNING(
       "LostServerStillRunning",

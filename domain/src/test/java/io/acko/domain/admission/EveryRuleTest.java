@@ -100,6 +100,10 @@ class EveryRuleTest {
                           !List.of(
                                   "pod-defaults-missing",
                                   "nsup-period-missing",
+                                  "external-access-open",
+                                  "network-policy-missing",
+                                  "network-clients-not-listed",
+                                  "lua-not-sandboxed",
                                   "min-cluster-size-missing",
                                   "admin-port-missing")
                               .contains(id))

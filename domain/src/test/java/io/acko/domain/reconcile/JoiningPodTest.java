@@ -68,7 +68,8 @@ class JoiningPodTest {
 
   @Test
   void servicesReachIt() {
-    String services = "{podService: {}, seedsFinderServices: {loadBalancer: {}}}";
+    String services =
+        "{podService: {}, seedsFinderServices: {loadBalancer: {loadBalancerSourceRanges: [0.0.0.0/0]}}}";
     JsonObject document = Clusters.specDocument(3).overlaidBy(Doc.of(services));
     TestCluster cluster = joining(TestCluster.stable(ClusterSpec.read(document)));
     cluster.reconcile();

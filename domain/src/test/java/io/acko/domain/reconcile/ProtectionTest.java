@@ -40,7 +40,8 @@ class ProtectionTest {
   private static final String POD = "demo-0-1";
   private static final String PDB = "demo-pdb";
   private static final String EXTERNAL =
-      "{aerospikeNetworkPolicy: {accessType: hostInternal}, podService: {serviceType: NodePort}}";
+      "{aerospikeNetworkPolicy: {accessType: hostInternal}, podService: {serviceType: NodePort},"
+          + " networkPolicyConfig: {allowedClients: [{ipBlock: {cidr: 0.0.0.0/0}}]}}";
   private static final StepOutcome ERROR =
       new StepOutcome.Failed(new Failure.Unexpected("the webhook is down"));
 

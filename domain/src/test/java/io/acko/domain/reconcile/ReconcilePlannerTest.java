@@ -55,6 +55,8 @@ class ReconcilePlannerTest {
             "PodDisruptionBudget/demo-pdb",
             "ConfigMap/demo-0-config",
             "Service/demo",
+            "NetworkPolicy/demo-netpol",
+            "NetworkPolicy/demo-netpol-preflight",
             "StatefulSet/demo-0");
   }
 
@@ -171,7 +173,7 @@ class ReconcilePlannerTest {
     ClusterStatus open = reconcile(bad, List.of(), NOON).status().orElseThrow();
     ObservedCluster fixed = Clusters.bare(Clusters.resource(Clusters.spec(3), 2, open));
     ReconcileDecision decision = reconciler.plan(fixed, NOON.plusSeconds(5));
-    assertThat(decision.plan().steps()).hasSize(4);
+    assertThat(decision.plan().steps()).hasSize(6);
     ReconcileResult result = reconciler.complete(decision, done(decision), NOON.plusSeconds(5));
     assertThat(result.status().orElseThrow().breaker().isClean()).isTrue();
     assertThat(result.events().stream().map(ClusterEvent::reason))

@@ -28,6 +28,7 @@ import io.acko.adapters.kubernetes.read.KubernetesLiveVersionReader;
 import io.acko.adapters.kubernetes.read.KubernetesUnwatchedResourceReader;
 import io.acko.adapters.kubernetes.read.ListingClusterObserver;
 import io.acko.adapters.kubernetes.read.ListingTemplateRepository;
+import io.acko.adapters.kubernetes.read.OperatorLocator;
 import io.acko.adapters.kubernetes.webhook.KubernetesWebhookCertificateStore;
 import io.acko.adapters.kubernetes.webhook.WebhookInstaller;
 import io.acko.adapters.kubernetes.write.KubernetesBackupClient;
@@ -145,13 +146,13 @@ public final class KubernetesModule extends AbstractModule {
     return new RestClient(session.client(), settings.requestTimeout(), limit);
   }
 
-  /**
-   * Adds the operator's own namespace, which is the namespace of the Lease, to each observation.
-   */
+  /** Adds the operator's location to each observation. Its namespace is that of the Lease. */
   @Provides
   static ClusterObserver observer(InformerClusterObserver caches, KubernetesSettings settings) {
-    String namespace = settings.lease().namespace();
-    return key -> caches.observe(key).map(cluster -> cluster.withOperatorNamespace(namespace));
+    OperatorLocator locator =
+        OperatorLocator.of(
+            settings.lease().namespace(), settings.usesServiceAccount(System.getenv()));
+    return key -> caches.observe(key).map(locator::addTo);
   }
 
   @Provides

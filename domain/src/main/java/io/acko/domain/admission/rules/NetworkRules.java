@@ -10,7 +10,6 @@ import io.acko.domain.json.Quantity;
 import io.acko.domain.spec.AccessAddressSource;
 import io.acko.domain.spec.AccessAddressSource.Origin;
 import io.acko.domain.spec.AccessAddressType;
-import io.acko.domain.spec.NetworkSettings;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,12 +24,6 @@ final class NetworkRules {
 
   static final List<ValidationRule> ALL =
       List.of(
-          ValidationRule.warning(
-              "network-clients-not-listed",
-              "spec.networkPolicyConfig.allowedClients",
-              "{}",
-              "list the clients, with an ipBlock for those outside Kubernetes",
-              NetworkRules::unlistedClients),
           ValidationRule.error(
               "network-client-malformed",
               "spec.networkPolicyConfig.allowedClients[*]",
@@ -125,33 +118,6 @@ final class NetworkRules {
         .flatMap(service -> service.entry("port").stream())
         .filter(port -> !port.canonical().equals(String.valueOf(ServerPort.SERVICE.number())))
         .map(rack::match);
-  }
-
-  /**
-   * Reports a network policy that may admit other clients than the user expects. There are two
-   * cases:
-   *
-   * <ul>
-   *   <li>The cluster has a LoadBalancer or NodePort Service, but {@code allowedClients} has no
-   *       {@code ipBlock}.
-   *   <li>{@code allowedClients} is not set. The default then depends on whether this operator or
-   *       the Go operator (ACKO) created the cluster.
-   * </ul>
-   */
-  private static Stream<RuleMatch> unlistedClients(ValidationInput input) {
-    NetworkSettings network = input.cluster().networking();
-    boolean external = !network.externalClients().isEmpty();
-    if (network.policyKind().isEmpty() || (network.allowedClients().isPresent() && !external)) {
-      return Stream.empty();
-    }
-    String effect =
-        input.names().defaults().restrictsClients()
-            ? "is not set, so a new cluster locks out clients in other namespaces, which the Go operator admitted"
-            : "is not set, so every pod can read and delete the data";
-    return Stream.of(
-        RuleMatch.missing(
-            "spec.networkPolicyConfig.allowedClients",
-            external ? "has no ipBlock, so external access admits every address" : effect));
   }
 
   private static Stream<RuleMatch> missingAdminPort(ValidationInput input) {

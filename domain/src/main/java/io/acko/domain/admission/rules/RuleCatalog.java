@@ -32,6 +32,7 @@ public final class RuleCatalog {
               ContainerRules.ALL,
               LabelRules.ALL,
               NetworkRules.ALL,
+              ExposureRules.ALL,
               MonitoringRules.ALL,
               OperationRules.ALL,
               HibernationRules.ALL,

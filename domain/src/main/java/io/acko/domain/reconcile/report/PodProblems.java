@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.failure.Advice;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.ReconcileMode;
@@ -90,11 +91,18 @@ final class PodProblems {
             ? "; if clients still reached it after the split, acknowledged updates can be undone"
             : "";
     ClusterKey key = input.observed().resource().key();
+    Optional<Advice> lockedOut =
+        member.state() == Member.State.UNREACHABLE
+            ? NetworkAccessReport.ofLockedOutOperator(input.observed())
+            : Optional.empty();
     return Reason.of(member.state().text())
         .map(
             reason ->
                 new Problem(
-                    reason, pod, pod + " " + state + node + danger, reason.advice(key, pod)));
+                    reason,
+                    pod,
+                    pod + " " + state + node + danger,
+                    lockedOut.orElseGet(() -> reason.advice(key, pod))));
   }
 
   /**

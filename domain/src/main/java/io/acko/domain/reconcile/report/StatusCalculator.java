@@ -133,6 +133,7 @@ public final class StatusCalculator {
             .operatorState(input.operatorState())
             .templateSnapshot(resource.template().snapshotToStore(before.templateSnapshot()))
             .seedsEndpoint(SeedEndpointResolver.endpoint(input.inEffect()))
+            .admittedClients(NetworkAccessReport.admittedClients(input.inEffect()))
             .restarts(RestartHistory.after(input))
             .namespaces(health.namespaces())
             .lastBackup(lastBackup(input.observed()))

@@ -53,7 +53,8 @@ class SuccessorNeedsTest {
   private static final String MEMORY =
       "{podSpec: {multiPodPerHost: true, aerospikeContainer: {resources: {requests: {memory: %s}}}}}";
   private static final String EXTERNAL =
-      "{podSpec: {multiPodPerHost: false}, podService: {serviceType: %s}, aerospikeNetworkPolicy: {accessType: hostExternal}}";
+      "{podSpec: {multiPodPerHost: false}, podService: {serviceType: %s}, aerospikeNetworkPolicy: {accessType: hostExternal},"
+          + " networkPolicyConfig: {allowedClients: [{ipBlock: {cidr: 0.0.0.0/0}}]}}";
 
   private final List<String> nodes = new ArrayList<>(List.of("a", "b", "c"));
   private final List<String> privateNodes = new ArrayList<>();

@@ -5,13 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
+import io.acko.domain.breaker.CircuitBreakerConfig;
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.OperatorLocation;
+import io.acko.domain.observation.OperatorLocation.Network;
+import io.acko.domain.observation.PodSelector;
+import io.acko.domain.observation.UnwatchedResources;
+import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
@@ -31,6 +41,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Covers F124 and B125. */
 class NetworkIsolationPolicyTest {
   private static final String KUBERNETES = "{networkPolicyConfig: {enabled: true}}";
+  private static final String DISABLED = "{networkPolicyConfig: {enabled: false}}";
+  private static final String DENY_ALL = "{podSelector: {}, policyTypes: [Ingress]}";
+  private static final String SIDECAR =
+      "sidecars: [{name: proxy, image: proxy, ports: [{containerPort: 8080}]}]";
+  private static final JsonObject NAMESPACE = Doc.of("{podSelector: {}}");
+  private static final OperatorLocation ON_HOST =
+      new OperatorLocation("operators", Network.HOST, List.of("10.1.0.1"));
   private static final String CILIUM = "{networkPolicyConfig: {enabled: true, type: cilium}}";
 
   @ParameterizedTest
@@ -38,8 +55,129 @@ class NetworkIsolationPolicyTest {
       strings = {"{}", "{networkPolicyConfig: {}}", "{networkPolicyConfig: {type: cilium}}"})
   @Tag("B125")
   @Tag("F124")
-  void createsNoPolicyByDefault(String desired) {
-    assertThat(steps(view(desired))).isEmpty();
+  void onlyANewClusterHasAPolicyByDefault(String desired) {
+    assertThat(steps(view(desired))).hasSize(2);
+    assertThat(steps(ofVersion(1, view(desired)))).isEmpty();
+    assertThat(steps(ofVersion(0, view(desired)))).isEmpty();
+  }
+
+  @Test
+  void podsOnTheHostNetworkHaveNoPolicyByDefault() {
+    assertThat(steps(view("{podSpec: {hostNetwork: true}}"))).isEmpty();
+  }
+
+  @Test
+  void thePolicyOfAnEarlierClusterIgnoresWhatOnlyNewClustersConsider() {
+    ObservedCluster earlier =
+        ofVersion(1, view("{networkPolicyConfig: {enabled: true}, podSpec: {" + SIDECAR + "}}"));
+
+    JsonObject policy = body(beside(earlier, DENY_ALL).withOperator(ON_HOST));
+
+    assertThat(policy).isEqualTo(body(earlier.withOperator(OperatorLocation.inPod("operators"))));
+    assertThat(policy.map("metadata").map("annotations").texts())
+        .containsOnlyKeys("acko.io/operator-namespace", Manifest.DIGEST);
+    assertThat(JsonPrinter.print(policy)).doesNotContain("8080");
+  }
+
+  @Test
+  void clientsReachTheDeclaredPortsOfSidecars() {
+    assertThat(sources(body(view("{podSpec: {" + SIDECAR + "}}")), "8080")).contains(NAMESPACE);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {podSelector: {}, policyTypes: [Ingress]}                                   | false
+          {podSelector: {matchLabels: {app.kubernetes.io/instance: demo}}}            | false
+          {podSelector: {}, policyTypes: [Egress]}                                    | true
+          {podSelector: {matchLabels: {app: shop}}, policyTypes: [Ingress]}           | true
+          """)
+  void doesNotWidenAnotherPolicyThatRestrictsThePods(String other, boolean admitsClients) {
+    JsonObject policy = body(beside(view("{monitoring: {enabled: true}}"), other));
+
+    assertThat(sources(policy, "3000").contains(NAMESPACE)).isEqualTo(admitsClients);
+    assertThat(JsonPrinter.print(policy).contains("9145")).isEqualTo(admitsClients);
+    assertThat(JsonPrinter.print(JsonArray.of(sources(policy, "3000"))))
+        .contains("aerospike-backup", "acko-system", "app.kubernetes.io/instance");
+  }
+
+  @Test
+  void listedClientsAreAdmittedBesideAnotherPolicy() {
+    ObservedCluster view = view("{networkPolicyConfig: {allowedClients: [{podSelector: {}}]}}");
+
+    assertThat(sources(body(beside(view, DENY_ALL)), "3000")).contains(NAMESPACE);
+  }
+
+  @Test
+  void aFailedListOfPoliciesChangesNoPolicyAndOpensNoNewOne() {
+    UnwatchedResources failed =
+        UnwatchedResources.NOT_QUERIED.withSelectors(
+            ObjectKind.NETWORK_POLICY, new Reading.Unknown<>("timeout"));
+
+    assertThat(steps(made(view("{}")).withUnwatched(failed))).isEmpty();
+    assertThat(steps(made(beside(view("{}"), DENY_ALL)).withUnwatched(failed))).isEmpty();
+    assertThat(sources(body(view("{}").withUnwatched(failed)), "3000")).doesNotContain(NAMESPACE);
+  }
+
+  @Test
+  void admitsTheRangesOfTheLoadBalancerAndNoOthers() {
+    ObservedCluster view =
+        view(
+            "{networkPolicyConfig: {enabled: true},"
+                + " seedsFinderServices: {loadBalancer: {loadBalancerSourceRanges: [192.0.2.0/24]}}}");
+
+    assertThat(sources(body(view), "3000"))
+        .contains(NAMESPACE, range("192.0.2.0/24"))
+        .doesNotContain(range("0.0.0.0/0"));
+    assertThat(sources(body(ofVersion(1, view)), "3000")).contains(range("0.0.0.0/0"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HOST,true", "OUTSIDE,false"})
+  void admitsTheAddressOfAnOperatorOffThePodNetwork(Network network, boolean admitsItsNamespace) {
+    ObservedCluster view =
+        view("{}").withOperator(new OperatorLocation("operators", network, List.of("10.1.0.1")));
+
+    assertThat(sources(body(view), "3000")).contains(range("10.1.0.1/32"));
+    assertThat(sources(body(view), "3008")).contains(range("10.1.0.1/32"));
+    assertThat(JsonPrinter.print(body(view).map("spec")).contains("operators"))
+        .isEqualTo(admitsItsNamespace);
+    ObservedCluster ofCli =
+        ObservedCluster.of(view.resource(), made(view).objects(), List.of(), Map.of());
+    assertThat(steps(ofCli)).as("the CLI plans the same policy").isEmpty();
+  }
+
+  @Test
+  void ciliumAdmitsTheNodesForAnOperatorOnTheHostNetwork() {
+    assertThat(body(view(CILIUM).withOperator(ON_HOST)).objects("spec", "ingress"))
+        .filteredOn(rule -> rule.list("fromEntities").texts().contains("remote-node"))
+        .flatMap(rule -> ports(rule.list("toPorts").maps().getFirst()))
+        .containsExactlyInAnyOrder("3000", "3008");
+  }
+
+  @Test
+  void aPausedClusterAdmitsAnOperatorThatHasMoved() {
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.reconcile();
+    ObservedCluster moved =
+        cluster.withUnappliedSpec(spec("{paused: true}")).observed().withOperator(ON_HOST);
+    ReconcilePlanner planner = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
+
+    List<WriteStep> steps = planner.plan(moved, cluster.now()).plan().steps();
+
+    assertThat(steps)
+        .filteredOn(step -> step.target().kind() == ObjectKind.NETWORK_POLICY)
+        .singleElement()
+        .isInstanceOfSatisfying(
+            WriteStep.Apply.class,
+            apply ->
+                assertThat(sources(apply.manifest().body(), "3000"))
+                    .contains(range("10.1.0.1/32")));
+    ObservedCluster admitted = Clusters.after(moved, steps).withOperator(ON_HOST);
+    assertThat(NetworkIsolationPolicy.admitOperator(new ReconcileContext(admitted, cluster.now())))
+        .isEqualTo(new PolicyResult.InSync());
   }
 
   @Test
@@ -99,7 +237,8 @@ class NetworkIsolationPolicyTest {
 
   @Test
   void admitsOnlyTheOperatorAndTheClusterToTheAdminPort() {
-    JsonObject spec = body(view(KUBERNETES).withOperatorNamespace("operators")).map("spec");
+    JsonObject spec =
+        body(view(KUBERNETES).withOperator(OperatorLocation.inPod("operators"))).map("spec");
 
     assertThat(
             spec.objects("ingress")
@@ -148,7 +287,7 @@ class NetworkIsolationPolicyTest {
   void listedClientsReplaceTheNamespaceButNotTheOperatorOrTheJobs() {
     ObservedCluster cluster =
         view("{networkPolicyConfig: {enabled: true, allowedClients: [{ipBlock: {cidr: 10.0.0.0/8}}]}, podService: {serviceType: NodePort}}")
-            .withOperatorNamespace("operators");
+            .withOperator(OperatorLocation.inPod("operators"));
 
     assertThat(JsonPrinter.print(body(cluster).map("spec").list("ingress").maps().getLast()))
         .contains("10.0.0.0/8", "operators", "aerospike-backup")
@@ -179,7 +318,7 @@ class NetworkIsolationPolicyTest {
     ObservedCluster made = made(view(desired));
     assertThat(steps(made)).isEmpty();
 
-    assertThat(steps(wanting(made, "{}")))
+    assertThat(steps(wanting(made, DISABLED)))
         .hasOnlyElementsOfType(WriteStep.Delete.class)
         .extracting(step -> step.target().name())
         .containsExactly("demo-netpol", "demo-netpol-preflight");
@@ -247,11 +386,37 @@ class NetworkIsolationPolicyTest {
         ObservedCluster.of(made.resource(), objects, made.pods(), made.kubernetes().seenUpTo())
             .withNodes(made.aerospike().nodes());
 
-    assertThat(steps(wanting(others, "{}"))).isEmpty();
+    assertThat(steps(wanting(others, DISABLED))).isEmpty();
   }
 
   private static ObservedCluster view(String more) {
     return Clusters.bare(Clusters.resource(spec(more)));
+  }
+
+  private static ObservedCluster ofVersion(int version, ObservedCluster view) {
+    return view.withResource(view.resource().withDefaults(new ClusterDefaults("demo", version)));
+  }
+
+  /** Adds the user's NetworkPolicy with this spec. */
+  private static ObservedCluster beside(ObservedCluster view, String spec) {
+    JsonObject other = Doc.of("{metadata: {name: other}, spec: " + spec + "}");
+    return view.withUnwatched(
+        UnwatchedResources.NOT_QUERIED.withSelectors(
+            ObjectKind.NETWORK_POLICY,
+            new Reading.Known<>(
+                PodSelector.read(ObjectKind.NETWORK_POLICY, other).stream().toList())));
+  }
+
+  private static List<JsonObject> sources(JsonObject policy, String port) {
+    return policy
+        .objects("spec", "ingress")
+        .filter(rule -> ports(rule).contains(port))
+        .flatMap(rule -> rule.objects("from"))
+        .toList();
+  }
+
+  private static JsonObject range(String cidr) {
+    return JsonObject.of("ipBlock", JsonObject.of("cidr", cidr));
   }
 
   private static ObservedCluster wanting(ObservedCluster view, String more) {

@@ -8,10 +8,13 @@ import io.acko.domain.TestCluster;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.manifest.ServiceManifests;
+import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -20,9 +23,11 @@ import io.acko.domain.spec.Uid;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Covers F122, F123 and B099. */
@@ -60,7 +65,7 @@ class PodServicesTest {
   @ParameterizedTest
   @ValueSource(strings = {"ClusterIP", "NodePort", "LoadBalancer"})
   void exposesOnlyClientPort(String type) {
-    TestCluster cluster = TestCluster.fresh(spec(1, "{podService: {serviceType: " + type + "}}"));
+    TestCluster cluster = TestCluster.fresh(ofType(type));
 
     JsonObject body = body(cluster, "demo-0-0-pod");
 
@@ -68,6 +73,37 @@ class PodServicesTest {
     assertThat(body.map("spec").list("ports").maps())
         .extracting(port -> port.text("name").orElse(""))
         .containsExactly("service");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ClusterIP,2,,",
+    "NodePort,2,Local,",
+    "LoadBalancer,2,Local,192.0.2.0/24",
+    "LoadBalancer,1,,"
+  })
+  void enforcesTheAddressRangesOfANewCluster(
+      String type, int version, String traffic, String range) {
+    ClusterResource owner =
+        Clusters.resource(ofType(type)).withDefaults(new ClusterDefaults("demo", version));
+
+    JsonObject service =
+        ServiceManifests.forPod(
+                owner, owner.spec().networking().podService().orElseThrow(), "demo-0-0", 3000)
+            .body()
+            .map("spec");
+
+    assertThat(service.text("externalTrafficPolicy")).isEqualTo(Optional.ofNullable(traffic));
+    assertThat(service.list("loadBalancerSourceRanges").texts())
+        .isEqualTo(Stream.ofNullable(range).toList());
+  }
+
+  private static ClusterSpec ofType(String type) {
+    return spec(
+        1,
+        "{podService: {serviceType: "
+            + type
+            + "}, networkPolicyConfig: {allowedClients: [{ipBlock: {cidr: 192.0.2.0/24}}]}}");
   }
 
   @Test
@@ -110,7 +146,7 @@ class PodServicesTest {
 
   @Test
   void ignoresAllocatedNodePort() {
-    TestCluster cluster = TestCluster.stable(spec(1, "{podService: {serviceType: NodePort}}"));
+    TestCluster cluster = TestCluster.stable(ofType("NodePort"));
     cluster.reconcile();
     ObservedObject made =
         cluster.observed().object(ObjectNames.podService("demo-0-0")).orElseThrow();

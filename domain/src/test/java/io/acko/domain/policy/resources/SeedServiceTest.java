@@ -34,7 +34,7 @@ class SeedServiceTest {
     JsonObject port = body.map("spec").list("ports").maps().getFirst();
     assertThat(port.text("port")).contains("3000");
     assertThat(port.text("targetPort")).contains("3000");
-    assertThat(body.text("spec", "externalTrafficPolicy")).contains("Cluster");
+    assertThat(body.text("spec", "externalTrafficPolicy")).contains("Local");
     assertThat(body.map("spec").get("loadBalancerSourceRanges")).isEmpty();
   }
 
@@ -45,7 +45,7 @@ class SeedServiceTest {
             view(
                 "{seedsFinderServices: {loadBalancer: {port: 3100, targetPort: 3010,"
                     + " annotations: {a: b}, labels: {team: data, app.kubernetes.io/name: mine},"
-                    + " externalTrafficPolicy: Local, loadBalancerSourceRanges: [10.0.0.0/8]}}}"));
+                    + " externalTrafficPolicy: Cluster, loadBalancerSourceRanges: [10.0.0.0/8]}}}"));
 
     JsonObject port = body.map("spec").list("ports").maps().getFirst();
     assertThat(port.text("port")).contains("3100");
@@ -54,7 +54,7 @@ class SeedServiceTest {
     assertThat(body.text("metadata", "labels", "team")).contains("data");
     assertThat(body.text("metadata", "labels", "app.kubernetes.io/name"))
         .contains("aerospike-cluster");
-    assertThat(body.text("spec", "externalTrafficPolicy")).contains("Local");
+    assertThat(body.text("spec", "externalTrafficPolicy")).contains("Cluster");
     assertThat(body.map("spec").list("loadBalancerSourceRanges").texts())
         .containsExactly("10.0.0.0/8");
   }

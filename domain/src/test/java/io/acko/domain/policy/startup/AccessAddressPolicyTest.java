@@ -98,7 +98,7 @@ class AccessAddressPolicyTest {
         "{}",
         "{aerospikeNetworkPolicy: {}}",
         "{aerospikeNetworkPolicy: {accessType: hostInternal}}",
-        "{podService: {serviceType: NodePort}}"
+        "{podService: {serviceType: NodePort}, networkPolicyConfig: {allowedClients: [{ipBlock: {cidr: 0.0.0.0/0}}]}}"
       })
   void podTemplateIsUnchangedWithoutExternalAddresses(String desired) {
     JsonObject template = template(spec(desired));
@@ -369,7 +369,7 @@ class AccessAddressPolicyTest {
         + type
         + "}, podService: {serviceType: "
         + via
-        + "}}";
+        + "}, networkPolicyConfig: {allowedClients: [{ipBlock: {cidr: 0.0.0.0/0}}]}}";
   }
 
   private static ClusterSpec spec(String more) {

@@ -76,6 +76,7 @@ public final class StatusPrinter {
           versions() + nodes() + status.migration().map(this::migration).orElse(""));
     }
     entry(out, "seed", seed());
+    entry(out, "clients", status.admittedClients().orElse(""));
     status
         .namespaces()
         .forEach((name, one) -> entry(out, "namespace", name + ": " + one.summary()));

@@ -112,6 +112,7 @@ final class RandomStatusGenerator {
         operatorState(),
         maybe(this::templateSnapshot),
         maybe(this::text),
+        maybe(this::text),
         some(() -> new PodRestart(time(), text(), new Uid(text()), text())).toList(),
         new TreeMap<>(
             Map.of(

@@ -47,10 +47,14 @@ record KubeconfigContext(KubeconfigEntry cluster, KubeconfigEntry user, String n
           "no API server is configured: not running in a pod, and no KUBECONFIG or "
               + "~/.kube/config was found; specify a file with --kubeconfig");
     }
-    List<Path> files = files(explicit, environment);
-    return files.isEmpty() && name.isEmpty()
+    return usesServiceAccount(explicit, name, environment)
         ? ofPod(SERVICE_ACCOUNT, environment)
-        : ofFiles(files, name);
+        : ofFiles(files(explicit, environment), name);
+  }
+
+  static boolean usesServiceAccount(
+      Optional<Path> explicit, Optional<String> name, Map<String, String> environment) {
+    return files(explicit, environment).isEmpty() && name.isEmpty();
   }
 
   static KubeconfigContext ofPod(Path account, Map<String, String> environment) {

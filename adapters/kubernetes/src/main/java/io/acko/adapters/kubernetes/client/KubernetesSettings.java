@@ -44,6 +44,11 @@ public record KubernetesSettings(
     return KubeconfigContext.isConfigured(kubeconfig, environment);
   }
 
+  /** Returns whether the process connects with the service account of the pod that it runs in. */
+  public boolean usesServiceAccount(Map<String, String> environment) {
+    return KubeconfigContext.usesServiceAccount(kubeconfig, context, environment);
+  }
+
   /** Returns the defaults: all namespaces and a request timeout of 10 seconds. */
   public static KubernetesSettings defaults(
       Optional<Path> kubeconfig, LeaseSettings lease, String version) {

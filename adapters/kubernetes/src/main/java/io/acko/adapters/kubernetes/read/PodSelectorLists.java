@@ -13,10 +13,10 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Lists the pod selectors of all PDBs or all Services in a Kubernetes namespace.
+ * Lists the pod selectors of all PDBs, Services or NetworkPolicies in a Kubernetes namespace.
  *
- * <p>The list of PDBs is cached for a short time. The clusters of a namespace share that list, and
- * so do the many reconciles of a rolling restart.
+ * <p>The lists of PDBs and NetworkPolicies are cached for a short time. The clusters of a namespace
+ * share them, and so do the many reconciles of a rolling restart.
  *
  * <p>Services are read only before a pod is created, and are not cached. A cached list could miss a
  * new Service, which would then route clients to that pod.

@@ -9,6 +9,7 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.TemplateResolver;
+import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.EffectiveSpec;
@@ -182,7 +183,7 @@ final class ExpectedState {
         .or(this::remains);
   }
 
-  /** Requires exactly the Services and network policies that the spec specifies. */
+  /** Requires exactly the Services and network policies that the spec and its defaults specify. */
   private Optional<String> network() {
     TreeSet<String> expected = new TreeSet<>(Set.of(names.headlessService().toString()));
     if (spec.networking().podService().isPresent()) {
@@ -194,10 +195,11 @@ final class ExpectedState {
     spec.networking()
         .seedLoadBalancer()
         .ifPresent(_ -> expected.add(names.seedService().toString()));
-    spec.networking()
-        .policyKind()
-        .ifPresent(
-            kind -> names.networkPolicies(kind).forEach(ref -> expected.add(ref.toString())));
+    if (needsPolicy()) {
+      names
+          .networkPolicies(spec.networking().policyType())
+          .forEach(ref -> expected.add(ref.toString()));
+    }
     Set<String> there =
         NETWORK.stream()
             .flatMap(kind -> store.list(kind.kind()).stream())
@@ -207,6 +209,17 @@ final class ExpectedState {
     return there.equals(expected)
         ? Optional.empty()
         : Optional.of("services and policies are " + there + ", expected " + expected);
+  }
+
+  /** From version 2 of the defaults on, pods on the pod network have a policy by default. */
+  private boolean needsPolicy() {
+    boolean isRecent =
+        spec.racks().stream()
+            .flatMap(rack -> find(names.statefulSet(rack.id())).stream())
+            .map(set -> set.body().map("metadata").map("annotations"))
+            .anyMatch(
+                annotations -> annotations.integer(ClusterDefaults.ANNOTATION).orElse(0) >= 2);
+    return spec.networking().policyEnabled().orElse(isRecent && !spec.pod().hostNetwork());
   }
 
   /**

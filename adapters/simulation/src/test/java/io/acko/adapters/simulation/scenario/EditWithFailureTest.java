@@ -16,6 +16,7 @@ import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.status.ClusterPhase;
@@ -162,11 +163,13 @@ class EditWithFailureTest {
     cluster.spec().size(2);
     cluster.start().writeRecords(20);
     List<String> original = cluster.podUids();
+    JsonObject everyone = JsonObject.of("ipBlock", JsonObject.of("cidr", "0.0.0.0/0"));
     JsonObject external =
         cluster
             .spec()
             .build()
             .with("podService", JsonObject.of("serviceType", serviceType))
+            .with("networkPolicyConfig", JsonObject.of("allowedClients", JsonArray.of(everyone)))
             .with("aerospikeNetworkPolicy", JsonObject.of("alternateAccessType", "hostExternal"));
 
     cluster.edit(spec -> spec.override(external)).advance(WHILE);

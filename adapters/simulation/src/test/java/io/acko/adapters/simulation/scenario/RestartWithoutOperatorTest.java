@@ -39,6 +39,7 @@ class RestartWithoutOperatorTest {
         image: aerospike:ce-8.1.1.1
         podSpec: {readinessGateEnabled: true}
         podService: {serviceType: NodePort}
+        networkPolicyConfig: {allowedClients: [{ipBlock: {cidr: 0.0.0.0/0}}]}
         aerospikeNetworkPolicy: {alternateAccessType: hostExternal}
         storage:
           filesystemVolumePolicy: {initMethod: deleteFiles}

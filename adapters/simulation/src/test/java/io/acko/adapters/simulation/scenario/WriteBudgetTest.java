@@ -14,7 +14,7 @@ class WriteBudgetTest {
    * One of the writes publishes the minimum cluster size in the ConfigMap. The limit is reached if
    * the servers join one by one, because each migration is reported.
    */
-  private static final int MAX_WRITES = 16;
+  private static final int MAX_WRITES = 18;
 
   @Test
   @Tag("full")

@@ -19,12 +19,13 @@ record LoadBalancerSpec(
         @Nullable Map<String, String> labels,
     @JsonPropertyDescription(
             "Whether external traffic is routed to pods on any Kubernetes node (Cluster) "
-                + "or only on the receiving one (Local).")
+                + "or only on the receiving one (Local). Defaults to Local, which keeps the "
+                + "client's address, or to Cluster for a cluster that ACKO or release 0.1.0 created.")
         @SchemaFrom(type = SchemaEnums.ExternalTrafficPolicy.class)
         @Nullable String externalTrafficPolicy,
     @JsonPropertyDescription("Port of the Service.") @Default("3000") @Min(1) @Max(65535)
         @Nullable Integer port,
     @JsonPropertyDescription("Target port on the pods.") @Default("3000") @Min(1) @Max(65535)
         @Nullable Integer targetPort,
-    @JsonPropertyDescription("CIDR ranges that may connect. If empty, all addresses may connect.")
+    @JsonPropertyDescription("CIDR ranges that may connect. Required; 0.0.0.0/0 admits everyone.")
         @Nullable List<String> loadBalancerSourceRanges) {}

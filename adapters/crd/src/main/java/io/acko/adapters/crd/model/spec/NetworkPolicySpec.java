@@ -12,7 +12,8 @@ import tools.jackson.databind.JsonNode;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 record NetworkPolicySpec(
     @JsonPropertyDescription(
-            "Create the network policy. Applied without a restart. Defaults to false.")
+            "Create the network policy. Applied without a restart. Defaults to true, except with "
+                + "hostNetwork and for a cluster that ACKO or release 0.1.0 created.")
         @Nullable Boolean enabled,
     @JsonPropertyDescription(
             "Kind of policy: NetworkPolicy (kubernetes) or CiliumNetworkPolicy (cilium).")
@@ -23,7 +24,7 @@ record NetworkPolicySpec(
             "NetworkPolicy peers that may reach the client port. The cluster's pods, backup "
                 + "Jobs and all pods in the operator's Kubernetes namespace are always allowed. "
                 + "For a new cluster, the default is all pods in the cluster's Kubernetes "
-                + "namespace. With a NodePort or LoadBalancer Service, every address is "
-                + "allowed until you list an ipBlock.")
+                + "namespace, or no client if another NetworkPolicy selects the pods. Per-pod "
+                + "Services of type NodePort or LoadBalancer require an ipBlock.")
         @SchemaFrom(type = NetworkPolicyPeer[].class)
         @Nullable JsonNode allowedClients) {}

@@ -14,6 +14,7 @@ record PodServiceSpec(
         @Nullable MetadataSpec metadata,
     @JsonPropertyDescription(
             "Type of the Services. NodePort and LoadBalancer expose the pods outside the "
-                + "Kubernetes cluster. Defaults to ClusterIP.")
+                + "Kubernetes cluster, and require an ipBlock in networkPolicyConfig.allowedClients. "
+                + "Defaults to ClusterIP.")
         @SchemaFrom(type = SchemaEnums.ServiceType.class)
         @Nullable String serviceType) {}

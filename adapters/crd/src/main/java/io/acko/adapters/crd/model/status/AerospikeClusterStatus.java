@@ -87,6 +87,8 @@ public record AerospikeClusterStatus(
         String lastReconcileError,
     @JsonPropertyDescription("Seed address for clients outside the Kubernetes cluster.")
         Optional<String> seedsEndpoint,
+    @JsonPropertyDescription("Which clients the network policy admits, and how to admit others.")
+        Optional<String> admittedClients,
     @JsonPropertyDescription(
             "Accepted for compatibility with ACKO; this operator does not set it. See "
                 + "pods.accessEndpoints.")
@@ -155,6 +157,7 @@ public record AerospikeClusterStatus(
         status.failedReconcileCount(),
         status.lastReconcileError(),
         status.seedsEndpoint(),
+        status.admittedClients(),
         /* endpoints= */ List.of(),
         CircuitBreakerStatus.of(status.breaker()),
         InternalStatus.of(status),
@@ -203,6 +206,7 @@ public record AerospikeClusterStatus(
                 .withOperation(operationStatus.flatMap(OperationStatusEntry::toDomain)))
         .templateSnapshot(templateSnapshot.flatMap(TemplateSnapshotStatus::toDomain))
         .seedsEndpoint(seedsEndpoint)
+        .admittedClients(admittedClients)
         .restarts(restarts.stream().map(RestartEntry::toDomain).toList())
         .namespaces(mapValues(namespaces, NamespaceStatusEntry::toDomain))
         .lastBackup(lastBackup.map(LastBackupStatus::toDomain))

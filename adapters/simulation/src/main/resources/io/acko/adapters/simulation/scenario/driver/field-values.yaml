@@ -74,10 +74,12 @@ scenes:
     spec: {networkPolicyConfig: {enabled: true, type: kubernetes}}
   sought:
     like: plain
-    spec: {seedsFinderServices: {loadBalancer: {port: 3000, targetPort: 3000}}}
+    spec: {seedsFinderServices: {loadBalancer: {port: 3000, targetPort: 3000, loadBalancerSourceRanges: [0.0.0.0/0]}}}
   served:
     like: plain
-    spec: {podService: {serviceType: ClusterIP}}
+    spec:
+      podService: {serviceType: ClusterIP}
+      networkPolicyConfig: {allowedClients: [{ipBlock: {cidr: 0.0.0.0/0}}]}
   racks:
     like: plain
     spec:
@@ -276,6 +278,7 @@ values:
   cluster.spec.monitoring.resources: {to: [{requests: {cpu: 100m, memory: 64Mi}}]}
   cluster.spec.monitoring.serviceMonitor.interval: {to: [15s]}
   cluster.spec.networkPolicyConfig.allowedClients: {to: [[{namespaceSelector: {}}]], scene: guarded}
+  cluster.spec.networkPolicyConfig.enabled: {to: [false]}
   cluster.spec.networkPolicyConfig.type: {scene: guarded}
 
   cluster.spec.operations[].id: {scene: operating}
@@ -315,7 +318,9 @@ values:
   cluster.spec.rackConfig.racks[].zone: {to: [a]}
   cluster.spec.rollingUpdateBatchSize: {scene: batches}
 
-  cluster.spec.seedsFinderServices.loadBalancer.externalTrafficPolicy: {scene: sought, to: [Local]}
+  cluster.spec.seedsFinderServices.loadBalancer.annotations: {scene: sought}
+  cluster.spec.seedsFinderServices.loadBalancer.labels: {scene: sought}
+  cluster.spec.seedsFinderServices.loadBalancer.externalTrafficPolicy: {scene: sought, to: [Cluster]}
   cluster.spec.seedsFinderServices.loadBalancer.loadBalancerSourceRanges: {scene: sought, to: [[10.0.0.0/8]]}
   cluster.spec.seedsFinderServices.loadBalancer.port: {scene: sought, to: [3100]}
   cluster.spec.seedsFinderServices.loadBalancer.targetPort: {scene: sought, to: [3100]}

@@ -45,6 +45,9 @@ record Edit(
   private static final List<FieldEdit> EXTERNAL_ACCESS =
       List.of(
           set("podService.serviceType", "LoadBalancer"),
+          set(
+              "networkPolicyConfig.allowedClients",
+              List.of(Map.of("ipBlock", Map.of("cidr", "0.0.0.0/0")))),
           set("aerospikeNetworkPolicy.alternateAccessType", "hostExternal"));
 
   /** Every cluster has the preflight, a machine for each pod, and a file of 1 GiB on 2 GiB. */
