@@ -102,6 +102,10 @@ class EveryRuleTest {
                                   "data-volume-missing",
                                   "exporter-registry-missing",
                                   "nsup-period-missing",
+                                  "external-access-open",
+                                  "network-policy-missing",
+                                  "network-clients-not-listed",
+                                  "lua-not-sandboxed",
                                   "min-cluster-size-missing",
                                   "admin-port-missing")
                               .contains(id))
