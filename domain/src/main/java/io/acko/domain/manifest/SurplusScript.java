@@ -25,6 +25,9 @@ public final class SurplusScript {
    */
   public static final int MARGIN_PERCENT = 1;
 
+  /** A pod stops waiting once this many questions in a row have got no response. */
+  public static final int MAX_SILENCES = 3;
+
   /** Exists while the pod waits for the proof. */
   static final String WAITING_FILE = PersistedKey.AWAITING_COPIES.key();
 
@@ -65,6 +68,7 @@ public final class SurplusScript {
                   Map.entry("WAITING_FILE", WAITING_FILE),
                   Map.entry("EMPTIED_FILE", EMPTIED_FILE),
                   Map.entry("MISSED_WRITES_FILE", PersistedKey.MISSED_WRITES.key()),
+                  Map.entry("MAX_SILENCES", MAX_SILENCES),
                   Map.entry("MAX_SETS", ObservedNamespace.MAX_SETS),
                   Map.entry("RESERVED_BLOCKS", ObservedStorageUsage.RESERVED_BLOCKS_ON_DISK),
                   Map.entry("MARGIN_PERCENT", MARGIN_PERCENT),

@@ -237,7 +237,7 @@ watch() {
 # Asks each member of the witness once. Returns 0 if they show that the records are surplus, 1 if
 # they may do so later, and 2 if they cannot. Sets $why, $total and $agreed.
 examine() {
-  local line host was up time asked result=0 silent=''
+  local line host was up time asked result=0
   total=0 agreed=''
   for line in "${members[@]}"; do
     why="the witness is damaged"
@@ -245,11 +245,13 @@ examine() {
     host=${BASH_REMATCH[1]} was=${BASH_REMATCH[2]} up=${BASH_REMATCH[3]} time=${BASH_REMATCH[4]}
     asked=$EPOCHSECONDS
     if ! ask "$host"; then
+      # It may only be busy. If it has failed, any member that responds will soon show that.
       why="$host does not respond"
-      [[ ! $silent && ! $was_silent ]] || return 2
-      silent=1 result=1
+      ((++silences < __MAX_SILENCES__)) || return 2
+      result=1
       continue
     fi
+    silences=0
     why="$host has restarted, or the clocks differ"
     ((uptime >= up && (asked - uptime) - (time - up) <= __LATER_SECONDS__)) &&
       (((time - up) - (EPOCHSECONDS - uptime) <= __CLOCK_SECONDS__)) || return 2
@@ -267,13 +269,12 @@ examine() {
     [[ $state == stable && " $replicated " == *" $namespace=$factor "* &&
       " $replicated " != *" $namespace=fresh "* ]] || result=1
   done
-  was_silent=$silent
   return "$result"
 }
 is_allowed() { grep -qsxF -- "$namespace" /configmap/__ALLOWED_KEY__; }
 # The servers also look stable for some milliseconds after a change, so the proof must repeat.
 await_proof() {
-  local pod old_size factors factor members=() proofs=0 earlier='' since=$SECONDS was_silent='' total agreed
+  local pod old_size factors factor members=() proofs=0 earlier='' since=$SECONDS silences=0 total agreed
   why="the witness is damaged"
   { read -r pod _ old_size factors && mapfile -t members; } < <(printf '%s\n' "$witness") &&
     [[ $pod == "$POD_NAME" && $old_size == [3-9] ]] && ((${#members[@]} == old_size - 1)) || return

@@ -307,12 +307,15 @@ class SurplusScriptTest {
     watch.destroyForcibly().waitFor();
   }
 
-  @Test
-  void keepsTheRecordsIfAllOtherServersAreSilent() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"1, waits", "2, keeps"})
+  void waitsForASilentServerOnlyWhileAnotherOneResponds(int silent, String outcome)
+      throws Exception {
     leave();
-    nodes.forEach(node -> node.set("silent=true"));
+    nodes.reversed().stream().limit(silent).forEach(node -> node.set("silent=true"));
+    edit = script -> script.replace("else sleep 1", "elif ((++rounds == 5)); then exit " + WAITS);
 
-    assertThat(decide()).isEqualTo("keeps");
+    assertThat(decide()).isEqualTo(outcome);
   }
 
   @Test

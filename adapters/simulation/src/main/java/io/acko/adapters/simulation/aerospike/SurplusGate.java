@@ -218,7 +218,7 @@ final class SurplusGate implements MeshListener {
     private final Optional<RestartWitness> ofOperator;
     private final List<ConfBlock> undecided;
     private boolean wasProven;
-    private boolean wasSilent;
+    private int silentRounds;
     private long progressAt;
 
     private Decision(
@@ -267,7 +267,7 @@ final class SurplusGate implements MeshListener {
         ofOperator.ifPresent(offered -> spentKeys.put(file, offered.clusterKey()));
         undecided.removeFirst();
         wasProven = false;
-        wasSilent = false;
+        silentRounds = 0;
         progressAt = mesh.time().now();
       }
       return true;
@@ -284,11 +284,12 @@ final class SurplusGate implements MeshListener {
     }
 
     private boolean keepsWaiting(Proof proof, Witness witness) {
-      if (proof == Proof.IMPOSSIBLE || (proof == Proof.SILENT && wasSilent)) {
+      silentRounds = proof == Proof.SILENT ? silentRounds + 1 : 0;
+      if (proof == Proof.IMPOSSIBLE
+          || silentRounds * witness.others().size() >= SurplusScript.MAX_SILENCES) {
         return false;
       }
       wasProven = proof == Proof.GIVEN;
-      wasSilent = proof == Proof.SILENT;
       long now = mesh.time().now();
       // The script counts the records that were sent, but the model sends whole partitions at once.
       List<Server> others = witness.others().stream().map(Member::server).toList();
@@ -303,9 +304,9 @@ final class SurplusGate implements MeshListener {
   private Proof examine(Witness witness, String namespace) {
     List<Proof> proofs =
         witness.others().stream().map(member -> examine(member, witness, namespace)).toList();
-    return Collections.frequency(proofs, Proof.SILENT) > 1
-        ? Proof.IMPOSSIBLE
-        : Collections.max(proofs);
+    Proof worst = Collections.max(proofs);
+    // The script waits for a silent member as long as another one responds.
+    return worst == Proof.SILENT && Collections.min(proofs) != Proof.SILENT ? Proof.PENDING : worst;
   }
 
   private Proof examine(Member member, Witness witness, String namespace) {
