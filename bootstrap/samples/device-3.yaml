@@ -7,8 +7,6 @@ metadata:
 spec:
   size: 3
   image: docker.io/library/aerospike:ce-8.1.2.5
-  lifecycle:
-    onPlannedRestart: Refill # deleted records stay deleted when the operator restarts a pod
   storage:
     blockVolumePolicy: {initMethod: dd, wipeMethod: headerCleanup}
     filesystemVolumePolicy: {initMethod: deleteFiles}

@@ -6,8 +6,6 @@ metadata:
 spec:
   size: 3
   image: docker.io/library/aerospike:ce-8.1.2.5
-  lifecycle:
-    onPlannedRestart: Refill # deleted records stay deleted when the operator restarts a pod
   storage:
     volumes:
       - name: data

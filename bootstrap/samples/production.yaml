@@ -9,7 +9,6 @@ spec:
   image: docker.io/library/aerospike:ce-8.1.2.5
   enableDynamicConfigUpdate: true
   lifecycle:
-    onPlannedRestart: Refill
     deletionProtection: true
   podSpec:
     metadata:

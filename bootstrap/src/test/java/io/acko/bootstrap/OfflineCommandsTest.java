@@ -167,7 +167,7 @@ class OfflineCommandsTest {
   @Test
   @Tag("full")
   void simulatedRestartWarnsOfDeletedRecordsOnlyIfThePodsCannotStartEmpty() throws IOException {
-    String current = fileSampleWithoutRefill();
+    String current = fileSample();
     String small = current.replace("  size: 3", "  size: 2");
 
     assertThat(plan(small, small.replaceFirst("ce-[0-9.]+", "ce-8.2.0.2")))
@@ -181,7 +181,7 @@ class OfflineCommandsTest {
   @Test
   @Tag("full")
   void planOmitsTheWaitOfEveryEditAndNamesOnePodInTheSingular() throws IOException {
-    String two = fileSampleWithoutRefill().replace("  size: 3", "  size: 2");
+    String two = fileSample().replace("  size: 3", "  size: 2");
     String one = two.replace("  size: 2", "  size: 1").replace("factor: 2", "factor: 1");
 
     assertThat(plan(two, one)).doesNotContain("GenerationNotObserved");
@@ -191,16 +191,15 @@ class OfflineCommandsTest {
   @Test
   @Tag("full")
   void simulatedHibernationAndResumeComplete() throws IOException {
-    String running = Files.readString(Path.of("samples/file-3.yaml"));
+    String running = fileSample();
     String hibernated = Files.readString(Path.of(GIVEN + "file-3-hibernated.yaml"));
 
     assertThat(plan(running, hibernated)).contains("the rollout completed\n");
     assertThat(plan(hibernated, running)).contains("the rollout completed\n");
   }
 
-  private static String fileSampleWithoutRefill() throws IOException {
-    return Files.readString(Path.of("samples/file-3.yaml"))
-        .replaceFirst("(?m)^  lifecycle:.*\n(    .*\n)*", "");
+  private static String fileSample() throws IOException {
+    return Files.readString(Path.of("samples/file-3.yaml"));
   }
 
   private static String plan(String current, String desired) {

@@ -5,7 +5,7 @@ metadata:
   name: file-3
 spec:
   size: 3
-  lifecycle: {hibernated: true, onPlannedRestart: Refill}
+  lifecycle: {hibernated: true}
   image: docker.io/library/aerospike:ce-8.1.2.5
   storage:
     volumes:
