@@ -348,7 +348,12 @@ public final class TestCluster {
                   withAddresses.flatMap(Pod::nonEmpty)))
           .containers(
               new ObservedPod.Containers(
-                  server, problem, Optional.of("run-" + runs), changedIn, reportedMissingData))
+                  server,
+                  problem,
+                  Optional.of("run-" + runs),
+                  changedIn,
+                  reportedMissingData,
+                  /* hasSurplusScript= */ !templateHash.isEmpty()))
           .readiness(
               new ObservedPod.Readiness(
                   ready,

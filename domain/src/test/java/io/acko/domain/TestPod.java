@@ -80,7 +80,8 @@ public final class TestPod {
                 Optional.empty(),
                 none,
                 Optional.empty(),
-                /* reportedMissingData= */ false),
+                /* reportedMissingData= */ false,
+                /* hasSurplusScript= */ true),
             new Readiness(true, Optional.empty(), false, false, false, false),
             Optional.empty(),
             Optional.empty(),
@@ -186,7 +187,8 @@ public final class TestPod {
             containers.problem(),
             containers.containerRunId(),
             containers.appliedSettings(),
-            containers.reportedMissingData());
+            containers.reportedMissingData(),
+            containers.hasSurplusScript());
     readiness =
         new Readiness(
             ready,

@@ -98,7 +98,8 @@ public final class ProjectedClusterState {
             /* problem= */ Optional.empty(),
             /* containerRunId= */ Optional.empty(),
             /* appliedSettings= */ Optional.empty(),
-            /* reportedMissingData= */ false);
+            /* reportedMissingData= */ false,
+            /* hasSurplusScript= */ true);
     return new ObservedPod(
         name,
         RenderedManifests.NOT_CREATED_YET,

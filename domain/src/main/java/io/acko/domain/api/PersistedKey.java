@@ -553,6 +553,12 @@ public enum PersistedKey {
       "a rack's ConfigMap",
       Writer.OPERATOR,
       "The Aerospike namespaces in which a starting server gets write-commit-level-override all."),
+  UNWATCHED_PODS(
+      Kind.CONFIG_MAP_KEY,
+      "unwatched-pods",
+      "a rack's ConfigMap",
+      Writer.OPERATOR,
+      "The pods that do not mark missed writes. While there are any, only the witness of the operator counts."),
   RESTART_WITNESS(
       Kind.CONFIG_MAP_KEY,
       "restart-witness",
@@ -662,8 +668,7 @@ public enum PersistedKey {
       "/etc/aerospike/missed-writes",
       "a pod",
       Writer.SERVER_CONTAINER,
-      "Shows that another server may have missed writes, so that this pod keeps its records "
-          + "at its next start."),
+      "The log lines with which the running server has rejected writes of a replica."),
   EMPTIED_NAMESPACES(
       Kind.POD_FILE,
       "/etc/aerospike/emptied-namespaces",

@@ -28,6 +28,9 @@ public final class SurplusScript {
   /** A pod stops waiting once this many questions in a row have got no response. */
   public static final int MAX_SILENCES = 3;
 
+  /** The empty Aerospike set that a server has once it may have missed writes. */
+  static final String MISSED_WRITES_SET = "acko-missed-writes";
+
   /** Exists while the pod waits for the proof. */
   static final String WAITING_FILE = PersistedKey.AWAITING_COPIES.key();
 
@@ -50,6 +53,20 @@ public final class SurplusScript {
           .render(Map.of("WITNESS_SUFFIX", PersistedKey.WITNESS.key()))
           .stripTrailing();
 
+  private static final String MISSED_WRITES_FUNCTIONS =
+      ShellScript.load(SurplusScript.class, "missed-writes.sh")
+          .render(
+              Map.of(
+                  "MISSED_WRITES_FILE",
+                  PersistedKey.MISSED_WRITES.key(),
+                  "MISSED_WRITES_SET",
+                  MISSED_WRITES_SET,
+                  "MAX_SETS",
+                  ObservedNamespace.MAX_SETS,
+                  "RESERVED_BLOCKS",
+                  ObservedStorageUsage.RESERVED_BLOCKS_ON_DISK))
+          .stripTrailing();
+
   // The kubelet rewrites "$$" and "$(NAME)" in a variable, so the script must contain neither.
   static final String TEXT =
       ShellScript.load(SurplusScript.class, "surplus.sh")
@@ -67,10 +84,9 @@ public final class SurplusScript {
                   Map.entry("EMPTIED_SUFFIX", PersistedKey.EMPTIED_DATA_FILE.key()),
                   Map.entry("WAITING_FILE", WAITING_FILE),
                   Map.entry("EMPTIED_FILE", EMPTIED_FILE),
-                  Map.entry("MISSED_WRITES_FILE", PersistedKey.MISSED_WRITES.key()),
+                  Map.entry("MISSED_WRITES_FUNCTIONS", MISSED_WRITES_FUNCTIONS),
+                  Map.entry("UNWATCHED_KEY", StartupFiles.UNWATCHED_PODS),
                   Map.entry("MAX_SILENCES", MAX_SILENCES),
-                  Map.entry("MAX_SETS", ObservedNamespace.MAX_SETS),
-                  Map.entry("RESERVED_BLOCKS", ObservedStorageUsage.RESERVED_BLOCKS_ON_DISK),
                   Map.entry("MARGIN_PERCENT", MARGIN_PERCENT),
                   Map.entry("QUERY_SECONDS", QUERY_TIMEOUT.toSeconds()),
                   Map.entry("LATER_SECONDS", LATER_START.toSeconds()),

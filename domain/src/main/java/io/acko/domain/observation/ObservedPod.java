@@ -128,13 +128,16 @@ public record ObservedPod(
    * @param appliedSettings present if the configuration was changed without a restart
    * @param reportedMissingData whether the server container last ended with {@link
    *     PodProblem#DATA_MISSING}. This stays true after the next run has received the records
+   * @param hasSurplusScript whether the server container can start empty, and marks the writes that
+   *     its server has missed. A pod from the Go operator or from 0.1.0 does neither
    */
   public record Containers(
       ServerContainerState server,
       Optional<PodProblem> problem,
       Optional<String> containerRunId,
       Optional<AppliedSettings> appliedSettings,
-      boolean reportedMissingData) {}
+      boolean reportedMissingData,
+      boolean hasSurplusScript) {}
 
   /**
    * The pod's readiness conditions.
@@ -314,7 +317,8 @@ public record ObservedPod(
             containers.problem(),
             containerRunId,
             containers.appliedSettings(),
-            containers.reportedMissingData());
+            containers.reportedMissingData(),
+            containers.hasSurplusScript());
     return new ObservedPod(
         name,
         uid,

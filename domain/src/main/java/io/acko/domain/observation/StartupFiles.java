@@ -87,6 +87,9 @@ public final class StartupFiles {
   /** One line per Aerospike namespace that gets {@code write-commit-level-override all}. */
   public static final String COMMIT_ALL_NAMESPACES = PersistedKey.COMMIT_ALL_NAMESPACES.key();
 
+  /** One line per pod whose server could miss writes without a sign of it. */
+  public static final String UNWATCHED_PODS = PersistedKey.UNWATCHED_PODS.key();
+
   /** The {@link RestartWitness} of the pod that the operator is restarting. */
   public static final String RESTART_WITNESS = PersistedKey.RESTART_WITNESS.key();
 

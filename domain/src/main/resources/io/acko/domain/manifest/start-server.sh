@@ -60,7 +60,7 @@ if [ -n "$missing" ] || { [ -e /configmap/__MEMBERS_KEY__ ] && ! is_member; }; t
 fi
 # Surplus records must not be loaded, because the deleted ones among them would return. The proof
 # needs the other servers, so it comes after the wait for them.
-rm -f __EMPTIED_FILE__ __WAITING_FILE__
+rm -f __EMPTIED_FILE__ __WAITING_FILE__ __MISSED_WRITES_FILE__
 bash -c 'eval "$__SURPLUS_VARIABLE__"' decide &
 wait $!
 rm -f __WAITING_FILE__
@@ -198,11 +198,17 @@ lock_data_files() {
   done 2>/dev/null < "$conf"
 }
 
+# The server logs the first rejected write at once, and then one line in each ticker interval.
+rejections='\{[^}]+\} (out of space|replica write fail)|arenax alloc failed'
+declare -A noted=()
+note_rejection() { [ -n "${noted[$1]:-}" ] || { echo "$1" >> __MISSED_WRITES_FILE__ && noted[$1]=1; }; }
+
 # After an abort, the cause is too far from the end of the log for the kubelet's fallback.
 report() {
   local line previous= cause= verbose=
   while IFS= read -r line; do
     line=${line:0:1000}
+    if [[ $line =~ $rejections ]]; then note_rejection "${BASH_REMATCH[0]}"; fi
     case $line in
       *'CRITICAL ('*) cause=${cause:-$previous$line} ;;
       *'received, aborting'*) cause=${cause:-$line} ;;
@@ -220,7 +226,7 @@ report() {
 }
 
 # tee and grep handle the volume of the log; only a few lines reach the slow loop above.
-events='CRITICAL \(|received, aborting|initializing services|service ready'
+events='CRITICAL \(|received, aborting|initializing services|service ready|'$rejections
 exec 3> >(
   trap '' TERM INT HUP
   tee -p /dev/fd/4 4>&1 >&2 |

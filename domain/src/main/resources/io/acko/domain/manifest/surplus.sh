@@ -6,10 +6,11 @@
 #      cluster_generation of each other member. The pod keeps it with its data. For a planned
 #      restart, the operator provides one too.
 #   2. Now, each of those processes still runs and has seen exactly one change, the departure of
-#      this pod. Their migrations have ended, and the replication factor is in effect without it.
+#      this pod. Their migrations have ended, the replication factor is in effect without it, and
+#      none of them has missed a write.
 #
 # $0 selects the task:
-#   watch           Keeps the witnesses up to date while the server runs.
+#   watch           Keeps the witnesses up to date, and marks missed writes, while the server runs.
 #   record          Writes them once, when the pod stops.
 #   decide          Waits for the proof, empties the files, and lists the emptied namespaces.
 #   describe HOST   Prints the state of one server.
@@ -17,6 +18,7 @@ __INFO_FUNCTION__
 __LOCK_FUNCTION__
 __ERASE_FUNCTIONS__
 __WITNESS_FUNCTIONS__
+__MISSED_WRITES_FUNCTIONS__
 # Without a leading zero, which would make it octal.
 number='(0|[1-9][0-9]{0,14})' formed='^[1-9A-F][0-9A-F]*$'
 read_timeout=4
@@ -25,6 +27,7 @@ set -f
 
 say() { echo "aerospike-surplus: $*"; }
 connect() { exec 3<>"/dev/tcp/$1/$2"; } 2>/dev/null
+connect_locally() { connect 127.0.0.1 "${__ADMIN_PORT_VARIABLE__:-$__SERVICE_PORT_VARIABLE__}"; }
 # get VARIABLE NAME [PATTERN]: takes a field of the last response.
 get() { [[ ";$value;" =~ \;$2=${3:-$number}\; ]] && printf -v "$1" %s "${BASH_REMATCH[1]}"; }
 commits() { [[ ";$value;" == *";write-commit-level-override=$1;"* ]]; }
@@ -56,16 +59,7 @@ describe_namespace() {
   fi
   if commits all; then replicated=" $1=committed$replicated"; fi
   if ((fresh > 0)); then replicated=" $1=fresh$replicated"; fi
-  [[ $migrates ]] || check_sets "$1"
-}
-# A replica with all set names in use rejects the writes to a new set, until it restarts. The master
-# still acknowledges them (replica_write.c).
-check_sets() {
-  local IFS=';'
-  info "sets/$1" || return
-  # shellcheck disable=SC2086 # one word for each set
-  set -- $value
-  if (($# >= __MAX_SETS__)); then doubt=out-of-set-names; fi
+  check_sets "$1"
 }
 # Prints "ID SIZE KEY GENERATION UPTIME MINIMUM PROGRESS STATE NAMESPACE=FACTOR...".
 # It adds "NAMESPACE=fresh" if the last rebalance found no copy of some partition, and
@@ -131,7 +125,6 @@ write_witness() {
 # and the others would not know that it has writes which they lack.
 record() {
   local name host own own_key own_size seen members=() factors=()
-  [[ ! -e __MISSED_WRITES_FILE__ ]] || return 0
   ask 127.0.0.1 && [[ $state == stable ]] && ((minimum >= 2)) || return
   own=" $replicated " own_key=$key own_size=$size seen=" $id "
   while read -r name host _; do
@@ -143,13 +136,12 @@ record() {
     members+=("$host $generation $uptime $EPOCHSECONDS")
     factors+=(" $replicated ")
   done < /configmap/aerospike.conf
-  ((${#members[@]} == own_size - 1)) && each_namespace write_witness || return
-  if [[ -e __MISSED_WRITES_FILE__ ]]; then each_namespace store_witness revoked; fi
+  ((${#members[@]} == own_size - 1)) && each_namespace write_witness
 }
 # leave_cluster OLD_KEY NEW_KEY: from now on, no witness of the old cluster is true.
 leave_cluster() {
   load_witness
-  [[ $witness != revoked && $witness_key != "$2" && ${1:-$witness_size} ]] || return 0
+  [[ $witness_key != "$2" && ${1:-$witness_size} ]] || return 0
   store_witness "$POD_NAME ${1:-$witness_key}"
 }
 # Removes the witness while this server can acknowledge a write that no other server has.
@@ -164,57 +156,11 @@ check_acknowledgements() {
     if [[ $witness_size ]]; then store_witness ''; fi
   fi
 }
-# A replica misses writes while one of its files has only the reserved blocks left, or its write queue
-# is 192 blocks above its limit (replica_write.c). Nothing shows that later. This server may then have
-# the only copy of those writes, until it restarts with its files.
-check_replica() {
-  local available=100 queued=0 free=999999999 earlier=${free_before[$namespace]:-0}
-  info "namespace/$namespace" || { failed=1; return; }
-  get available data_avail_pct
-  while [[ $value =~ (write_q|free_wblocks)=(0|[1-9][0-9]{0,8})(.*) ]]; do
-    value=${BASH_REMATCH[3]}
-    case ${BASH_REMATCH[1]} in
-      write_q) ((queued += BASH_REMATCH[2])) ;;
-      *) ((free = BASH_REMATCH[2] < free ? BASH_REMATCH[2] : free)) ;;
-    esac
-  done
-  free_before[$namespace]=$free
-  # At the present rate, the blocks could run out and be freed again before the next question.
-  if ((earlier > free)); then ((free -= earlier - free)); fi
-  ((available <= 1 || free <= __RESERVED_BLOCKS__ + 1 || queued >= 128)) &&
-    [[ ! -e __MISSED_WRITES_FILE__ ]] || return 0
-  true > __MISSED_WRITES_FILE__
-  each_namespace store_witness revoked
-}
-# guard HOST
-guard() {
-  local failed
-  local -A free_before
-  while kill -0 "$watcher"; do
-    failed='' free_before=()
-    # An attempt to connect to the former address of a pod would hang for minutes.
-    ask "$1" && connect "$1" "$__SERVICE_PORT_VARIABLE__" || failed=1
-    while [[ ! $failed ]] && kill -0 "$watcher"; do
-      each_namespace check_replica
-      [[ $failed ]] || read -r -t 1 <&3
-    done
-    sleep 2
-  done
-}
-declare -A guarded=()
-guard_seeds() {
-  local name host watcher=$BASHPID
-  while read -r name host _; do
-    [[ $name == mesh-seed-address-port && $host != "$POD_NAME".* && ! ${guarded[$host]} ]] || continue
-    guarded[$host]=1
-    guard "$host" 3>&- &
-  done < /configmap/aerospike.conf
-}
 unmark() { for path in $paths; do rm -f -- "$path"__EMPTIED_SUFFIX__; done; }
 watch() {
   local minimum seen='' attempts=0
   local -A can_write_alone=()
-  connect 127.0.0.1 "${__ADMIN_PORT_VARIABLE__:-$__SERVICE_PORT_VARIABLE__}" || return
+  connect_locally || return
   # The server opens its port after it has written the headers of its files.
   each_namespace unmark
   while info get-config:context=service && get minimum min-cluster-size; do
@@ -224,7 +170,6 @@ watch() {
       seen=$value attempts=1
     fi
     each_namespace check_acknowledgements
-    if ((attempts > 0)); then guard_seeds; fi
     if ((attempts > 0 && minimum >= 2)) && read_key false &&
       ((attempts++ < 10 || attempts % 30 == 0)) && (record); then
       attempts=0
@@ -271,7 +216,10 @@ examine() {
   done
   return "$result"
 }
-is_allowed() { grep -qsxF -- "$namespace" /configmap/__ALLOWED_KEY__; }
+is_allowed() {
+  why="the operator does not allow it for this namespace"
+  grep -qsxF -- "$namespace" /configmap/__ALLOWED_KEY__
+}
 # The servers also look stable for some milliseconds after a change, so the proof must repeat.
 await_proof() {
   local pod old_size factors factor members=() proofs=0 earlier='' since=$SECONDS silences=0 total agreed
@@ -281,7 +229,6 @@ await_proof() {
   why="the witness does not list this namespace"
   [[ " $factors " =~ " $namespace="([2-8])" " ]] && factor=${BASH_REMATCH[1]} || return
   while true; do
-    why="the operator does not allow it for this namespace"
     is_allowed || return
     examine
     case $? in
@@ -306,16 +253,14 @@ has_data() {
 }
 lock_files() {
   for path in "${used[@]}"; do
-    why="cannot lock or write $path"
+    why="cannot write $path"
     [[ -w $path ]] || return
-    if is_device "$path"; then
-      why="$path belongs to another namespace"
-      is_own_device "$path" || return
-    else
-      # The function prints a message if it continues without the lock.
-      [[ -f $path ]] && lock_data_file "$path" > __WAITING_FILE__.lock &&
-        [[ ! -s __WAITING_FILE__.lock ]] || return
-    fi
+    why="$path belongs to another namespace"
+    has_own_header "$path" || return
+    why="cannot lock $path"
+    # The function prints a message if it continues without the lock.
+    is_device "$path" || { [[ -f $path ]] && lock_data_file "$path" > __WAITING_FILE__.lock &&
+      [[ ! -s __WAITING_FILE__.lock ]]; } || return
   done
 }
 # The marker tells a later start that a file without a header is no loss.
@@ -339,38 +284,33 @@ inspect_files() {
     if has_data "$path"; then used+=("$path"); fi
   done
 }
-# Sets $witness to the one that counts. The pod's own is outdated if it has another key than the
-# operator's, as after a reverted edit.
-select_witness() {
-  why="another server may have missed writes"
-  [[ ! $revoked ]] || return
+# The members' generations show which witness is outdated: the pod's own after a reverted edit, or
+# that of a stopped operator.
+prove() {
   load_witness
-  if [[ $offered_key && $offered_key != "$witness_key" ]]; then witness=$offered; return 0; fi
   why="no witness shows that the cluster was stable with this pod"
-  [[ $witness_size ]]
-}
-# Sets $revoked to the paths with a revoked witness. An edit may have put another file first.
-find_revoked() {
-  local first
-  for first in $paths; do
-    load_witness
-    if [[ $witness == revoked ]]; then revoked+="$first "; fi
-  done
+  if [[ -s /configmap/__UNWATCHED_KEY__ ]]; then
+    why="another pod is too old to mark the writes that it misses"
+    # The operator has checked that for its own restart.
+    [[ $witness_size && $offered_key == "$witness_key" ]] && witness_key=
+  elif [[ $witness_size ]] && await_proof; then
+    return 0
+  fi
+  [[ $offered_key && $offered_key != "$witness_key" ]] && witness=$offered && await_proof
 }
 decide() {
-  local why used=() revoked=''
+  local why used=()
   inspect_files
-  find_revoked
   if ((${#used[@]} == 0)); then
     echo "$namespace" >> __EMPTIED_FILE__
-  elif select_witness && lock_files && await_proof && empty_files; then
+  elif is_allowed && lock_files && prove && empty_files; then
     echo "$namespace" >> __EMPTIED_FILE__
     say "namespace $namespace starts empty, because the other servers hold every replica"
   else
     say "namespace $namespace keeps its records: $why"
   fi
   # The next server can get records that the members of either witness lack.
-  for first in "$first" $revoked; do store_witness "${offered_key:+$POD_NAME $offered_key}"; done
+  store_witness "${offered_key:+$POD_NAME $offered_key}"
 }
 # Sets $offered and $offered_key if the operator has a witness for this pod.
 read_offer() {
@@ -383,12 +323,13 @@ if [[ $0 == describe ]]; then describe "$1"; exit; fi
 read_files
 [[ ${files[*]} == */* ]] || exit 0
 case $0 in
-  watch) while sleep 1; do watch; done ;;
+  watch)
+    watcher=$BASHPID
+    while sleep 1 && kill -0 "$watcher"; do guard; done &
+    while sleep 1; do watch; done ;;
   record) record ;;
   decide)
-    if [[ -e __MISSED_WRITES_FILE__ ]]; then each_namespace store_witness revoked; fi
     read_offer
-    each_namespace decide
-    rm -f __MISSED_WRITES_FILE__ ;;
+    each_namespace decide ;;
 esac
 exit 0

@@ -1,13 +1,12 @@
 # Stores the witness of $namespace with its first file or device, $first. It is one of:
 #   "POD KEY SIZE NAMESPACE=FACTOR...", and a line "HOST GENERATION UPTIME TIME" for each other member
 #   "POD KEY"   The pod may have got other records since the cluster with that key.
-#   "revoked"   Another server may have missed writes.
 # A raw device has it in the last 4 KiB of its header. A server does not use them, and clears them
 # at its start (drv_ssd.c).
 witness_page=2047
-is_own_device() {
+has_own_header() {
   local text
-  # The names of devices can change in a reboot. The header has the name of the namespace.
+  # An edit can name the file of another namespace, and the names of devices can change in a reboot.
   read_device "$1" 12 && [[ $text == "$namespace" ]]
 }
 # Sets $witness, which is empty if there is none, and its $witness_key and $witness_size.
@@ -18,8 +17,8 @@ load_witness() {
     IFS= read -r -d '' witness < <(dd if="$first" bs=4096 skip=$witness_page count=1 status=none)
   elif [[ -e $file ]]; then
     IFS= read -r -d '' witness < "$file"
-    # A write to a full disk leaves an empty file.
-    witness=${witness:-revoked}
+    # A write to a full disk leaves an empty file. It may have been meant to end the operator's witness.
+    witness=${witness:-$POD_NAME ${offered_key:-0}}
   fi
   witness=${witness%$'\n'}
   [[ ! $witness =~ ^[^\ ]+\ ([0-9A-F]+)(\ ([0-9]))? ]] ||
@@ -29,7 +28,7 @@ load_witness() {
 store_witness() {
   local file=${first}__WITNESS_SUFFIX__
   if is_device "$first"; then
-    is_own_device "$first" && printf '%s\0' "$1" |
+    has_own_header "$first" && printf '%s\0' "$1" |
       dd of="$first" bs=4096 seek=$witness_page count=1 iflag=fullblock conv=sync,notrunc,fsync status=none
   elif [[ $1 ]]; then
     printf '%s\n' "$1" > "$file" && sync "$file" "${file%/*}"

@@ -66,6 +66,24 @@ class ServerStartScriptTest {
   }
 
   @Test
+  void notesEachKindOfRejectedWriteOnceAndForOneRun() throws Exception {
+    String rejections =
+        """
+        echo 'WARNING (drv_ssd): {test} out of space' >&2
+        echo 'WARNING (drv_ssd): (repeated:9) {test} out of space' >&2
+        echo 'WARNING (storage): {test} write fail: queue too deep' >&2
+        echo 'WARNING (storage): {other} replica write fail: queue too deep' >&2
+        """;
+
+    assertThat(start(rejections).waitFor()).isZero();
+    assertThat(directory.resolve("missed-writes"))
+        .hasContent("{test} out of space\n{other} replica write fail");
+
+    assertThat(start("true").waitFor()).isZero();
+    assertThat(directory.resolve("missed-writes")).doesNotExist();
+  }
+
+  @Test
   void remembersThatAnEarlierRunStarted() throws Exception {
     assertThat(start("echo 'INFO (as): service ready'").waitFor()).isZero();
     start(ABORT).waitFor();

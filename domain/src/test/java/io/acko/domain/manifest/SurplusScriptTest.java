@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,6 +45,10 @@ class SurplusScriptTest {
   private static final int WAITS = 75;
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final String WITNESS = "test.dat.acko-witness";
+
+  /** The header of a data file has the name of its namespace at offset 12. */
+  private static final String DATA = "magic-versiotest\0records";
+
   private static final String STABLE =
       "cluster_size=3;cluster_key=A0;cluster_generation=7;uptime=100;system_free_mem_pct=80;"
           + "migrate-threads=1;min-cluster-size=2;ns_cluster_size=3;effective_replication_factor=2;"
@@ -69,6 +75,7 @@ class SurplusScriptTest {
   private static final class Node {
     private final ServerSocket socket;
     private final Map<String, String> values = new ConcurrentHashMap<>();
+    private final BlockingQueue<String> changes = new LinkedBlockingQueue<>();
 
     Node(int number, int port) throws IOException {
       socket = new ServerSocket(port, 5, InetAddress.getByName("127.0.0." + number));
@@ -107,6 +114,9 @@ class SurplusScriptTest {
     }
 
     private String respond(String request) {
+      if (request.startsWith("set-config")) {
+        changes.add(request);
+      }
       if (request.startsWith("cluster-stable")) {
         return values.getOrDefault("cluster-stable", values.getOrDefault("cluster_key", ""));
       }
@@ -131,8 +141,8 @@ class SurplusScriptTest {
         mesh-seed-address-port 127.0.0.3 3002
         """);
     write("surplus-namespaces", "test\n");
-    write("test.dat", "records");
-    write("shadow.dat", "records");
+    write("test.dat", DATA);
+    write("shadow.dat", DATA);
   }
 
   @AfterEach
@@ -246,23 +256,74 @@ class SurplusScriptTest {
         "file[0].write_q=64;file[1].write_q=64"
       })
   @Tag("full")
-  void watchKeepsAWitnessOnlyUntilAnotherServerMayHaveMissedWrites(String state) throws Exception {
+  void watchMarksAServerThatIsAboutToRejectWrites(String state) throws Exception {
+    nodes.getFirst().set(state);
+
+    awaitMark();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{cache} out of space\n{test} out of space\n", "arenax alloc failed\n"})
+  @Tag("full")
+  void watchMarksAServerThatHasLoggedARejectedWrite(String lines) throws Exception {
+    write("etc/missed-writes", lines);
+
+    awaitMark();
+  }
+
+  private void awaitMark() throws Exception {
     Process watch = start("watch");
     try {
-      awaitWitness(true);
-      nodes.getLast().set(state);
-      awaitWitness(false);
+      assertThat(nodes.getFirst().changes.take())
+          .startsWith("set-config:context=namespace;namespace=test;set=acko-missed-writes;");
     } finally {
       stop(watch);
     }
+  }
 
-    nodes.getLast().set("data_avail_pct=80");
-    run("record");
-    Files.delete(directory.resolve("etc/missed-writes"));
-    writeRestartWitness("demo-0-1");
-    nodes.forEach(node -> node.set(WITHOUT_POD));
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void keepsTheRecordsIfAnotherServerHasMissedWrites(boolean isPlanned) throws Exception {
+    leave();
+    if (isPlanned) {
+      Files.delete(directory.resolve(WITNESS));
+      writeRestartWitness("demo-0-1");
+    }
+
+    nodes.getLast().values.put("sets/test", "ns=test:set=acko-missed-writes:objects=0;");
 
     assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, keeps", "true, empty"})
+  void onlyTheOperatorCanVouchForAnUnwatchedPod(boolean isPlanned, String outcome)
+      throws Exception {
+    leave();
+    write(StartupFiles.UNWATCHED_PODS, "demo-0-2\n");
+    if (isPlanned) {
+      writeRestartWitness("demo-0-1");
+    }
+
+    assertThat(decide()).isEqualTo(outcome);
+  }
+
+  @Test
+  void keepsAllFilesIfOneBelongsToAnotherNamespace() throws Exception {
+    leave();
+    write("shadow.dat", "magic-versioother\0records");
+
+    assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @Test
+  void ownWitnessCountsIfThatOfAStoppedOperatorIsOutdated() throws Exception {
+    leave();
+    writeRestartWitness("demo-0-1");
+    String offered = Files.readString(directory.resolve(StartupFiles.RESTART_WITNESS));
+    write(StartupFiles.RESTART_WITNESS, offered.replace(" A0 ", " 90 ").replace(" 7 ", " 3 "));
+
+    assertThat(decide()).isEqualTo("empty");
   }
 
   @ParameterizedTest
@@ -377,23 +438,12 @@ class SurplusScriptTest {
   }
 
   @Test
-  void revokedWitnessCountsOnceIfAnEditPutsAnotherFileFirst() throws Exception {
-    write(WITNESS, "revoked\n");
-    write("etc/aerospike.conf", conf("file %1$s/new.dat\nfile %1$s/test.dat"));
-    writeRestartWitness("demo-0-1");
-    nodes.forEach(node -> node.set(WITHOUT_POD));
-
-    assertThat(decide()).isEqualTo("keeps");
-    assertThat(storedWitness()).isEqualTo("demo-0-1 A0\n");
-  }
-
-  @Test
   void witnessOfTheOperatorServesOnlyOneStart() throws Exception {
     writeRestartWitness("demo-0-1");
-    write(WITNESS, "revoked\n");
-    nodes.forEach(node -> node.set(WITHOUT_POD));
-
+    nodes.forEach(node -> node.set(WITHOUT_POD + ";stop_writes=true"));
     assertThat(decide()).isEqualTo("keeps");
+
+    nodes.forEach(node -> node.set("stop_writes=false"));
     assertThat(decide()).isEqualTo("keeps");
   }
 
@@ -532,7 +582,7 @@ class SurplusScriptTest {
   void markerOfAnEarlierErasureErasesNothing() throws Exception {
     leave();
     assertThat(decide()).isEqualTo("empty");
-    write("test.dat", "records");
+    write("test.dat", DATA);
 
     assertThat(decide()).isEqualTo("keeps");
   }

@@ -134,7 +134,8 @@ class PodProblemTest {
                     Optional.empty(),
                     none,
                     Optional.empty(),
-                    /* reportedMissingData= */ false))
+                    /* reportedMissingData= */ false,
+                    /* hasSurplusScript= */ true))
             .build();
 
     assertThat(pod.problemAt(Clusters.NOON.plusSeconds(60))).isEmpty();

@@ -96,6 +96,7 @@ public final class MinClusterSizePolicy {
     data = data.overlaidBy(earlier.withoutCancelledRestarts().data());
     data =
         data.without(StartupFiles.SURPLUS_NAMESPACES)
+            .without(StartupFiles.UNWATCHED_PODS)
             .without(StartupFiles.RESTART_WITNESS)
             .overlaidBy(new SurplusFiles(context.safety()).permissions(rack));
     return data.equals(configMap.body().map("data"))

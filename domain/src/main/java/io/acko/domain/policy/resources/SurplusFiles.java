@@ -4,6 +4,7 @@ import io.acko.domain.disruption.facts.RestartWitnesses;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.facts.SurplusNamespaces;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.RestartWitness;
 import io.acko.domain.observation.StartupFiles;
 import java.util.List;
@@ -18,6 +19,7 @@ final class SurplusFiles {
       List.of(
           StartupFiles.SURPLUS_NAMESPACES,
           StartupFiles.COMMIT_ALL_NAMESPACES,
+          StartupFiles.UNWATCHED_PODS,
           StartupFiles.RESTART_WITNESS);
 
   private final SafetyContext facts;
@@ -36,8 +38,15 @@ final class SurplusFiles {
 
   /** Returns the entries that let a pod start empty. They must be right even if the spec waits. */
   JsonObject permissions(int rack) {
+    List<String> allowed = SurplusNamespaces.allowed(facts);
+    List<String> unwatched =
+        facts.observed().pods().stream()
+            .filter(pod -> !pod.containers().hasSurplusScript())
+            .map(ObservedPod::name)
+            .toList();
     return JsonObject.build()
-        .putText(StartupFiles.SURPLUS_NAMESPACES, lines(SurplusNamespaces.allowed(facts)))
+        .putText(StartupFiles.SURPLUS_NAMESPACES, lines(allowed))
+        .putText(StartupFiles.UNWATCHED_PODS, lines(unwatched).filter(_ -> !allowed.isEmpty()))
         .putText(
             StartupFiles.RESTART_WITNESS,
             RestartWitnesses.stillValid(facts, rack).map(RestartWitness::text))

@@ -102,7 +102,8 @@ final class PreflightFixture {
                         Optional.of(problem),
                         none,
                         Optional.empty(),
-                        /* reportedMissingData= */ false))
+                        /* reportedMissingData= */ false,
+                        /* hasSurplusScript= */ true))
                 .build());
     return this;
   }

@@ -145,7 +145,8 @@ class RestartPreflightTest {
         .network(
             new ObservedPod.Network(
                 Optional.of("node"), none, none, 3000, Optional.empty(), false, none))
-        .containers(new ObservedPod.Containers(server, problem, none, Optional.empty(), false))
+        .containers(
+            new ObservedPod.Containers(server, problem, none, Optional.empty(), false, true))
         .build();
   }
 

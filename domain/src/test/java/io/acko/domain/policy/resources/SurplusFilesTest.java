@@ -90,6 +90,18 @@ class SurplusFilesTest {
   }
 
   @Test
+  void listsThePodsThatDoNotMarkMissedWrites() {
+    assertThat(allowed(cluster)).isNotEmpty();
+    assertThat(cluster.observed().configMapEntry(0, StartupFiles.UNWATCHED_PODS)).isEmpty();
+
+    cluster.pod("demo-0-1").createdByAcko();
+
+    assertThat(allowed(cluster)).isNotEmpty();
+    assertThat(cluster.observed().configMapEntry(0, StartupFiles.UNWATCHED_PODS))
+        .contains("demo-0-1\n");
+  }
+
+  @Test
   void needsRoomForTheCopies() {
     assertThat(allowed(cluster.reporting(USED, "40"))).isNotEmpty();
     assertThat(allowed(cluster.reporting(USED, "50"))).isEmpty();

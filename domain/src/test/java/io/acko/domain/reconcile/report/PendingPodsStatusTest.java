@@ -93,7 +93,8 @@ class PendingPodsStatusTest {
                     Optional.empty(),
                     none,
                     Optional.empty(),
-                    /* reportedMissingData= */ false))
+                    /* reportedMissingData= */ false,
+                    /* hasSurplusScript= */ true))
             .build();
     String message = "failed to setup network for sandbox \"" + "ab".repeat(32) + "\": no IP left";
     ObservedCluster observed =

@@ -2,6 +2,7 @@ package io.acko.adapters.crd.mapping;
 
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.Timestamps;
+import io.acko.domain.manifest.SurplusScript;
 import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.Ipv4;
@@ -148,7 +149,8 @@ public final class PodMapping {
         AppliedSettings.of(this::annotation, copiedConfigHash()),
         ContainerStateMapping.latestEnd(container)
             .filter(end -> text(end, "message").startsWith(PodProblem.DATA_MISSING))
-            .isPresent());
+            .isPresent(),
+        named(server, "env", SurplusScript.VARIABLE).isPresent());
   }
 
   private ObservedPod.Readiness readiness() {

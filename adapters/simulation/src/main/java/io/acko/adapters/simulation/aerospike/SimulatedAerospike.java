@@ -432,9 +432,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
           .ifPresent(decision -> decisions.put(uid, decision));
     }
     SurplusGate.Decision decision = decisions.get(uid);
-    List<String> allowed =
-        configMap.text(StartupFiles.SURPLUS_NAMESPACES).orElse("").lines().toList();
-    return decision == null || decision.poll(allowed, path -> locks().isLocked(pod, path));
+    return decision == null || decision.poll(configMap, path -> locks().isLocked(pod, path));
   }
 
   /** Returns the PVCs that the pod's init container has just cleared. */

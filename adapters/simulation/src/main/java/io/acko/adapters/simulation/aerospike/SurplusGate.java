@@ -12,8 +12,10 @@ import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
 import io.acko.domain.aerospike.info.CommitLevel;
 import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.SurplusScript;
 import io.acko.domain.observation.RestartWitness;
+import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.state.topology.SurplusRecords;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,8 +42,8 @@ final class SurplusGate implements MeshListener {
   /** The running servers whose pods have the script. */
   private final List<Server> watched = new ArrayList<>();
 
-  /** The servers that have seen another one run out of blocks. They keep no witness. */
-  private final List<Server> withOnlyCopies = new ArrayList<>();
+  /** The servers that have the mark of missed writes, because they have run out of blocks. */
+  private final List<Server> marked = new ArrayList<>();
 
   /** The witness of each namespace, by the {@link #id} of its first file. */
   private final Map<String, WitnessFile> witnesses = new TreeMap<>();
@@ -66,8 +68,8 @@ final class SurplusGate implements MeshListener {
 
   private record Witness(List<Member> others, long factor) {}
 
-  /** What a server has written to its volume. Without a witness, it forbids the operator's too. */
-  private record WitnessFile(Member own, Optional<Witness> witness) {}
+  /** What a server has written to its volume. */
+  private record WitnessFile(Member own, Witness witness) {}
 
   private enum Proof {
     GIVEN,
@@ -89,7 +91,7 @@ final class SurplusGate implements MeshListener {
   /** Runs the task {@code watch} beside a new server, and marks the namespaces that start empty. */
   void watch(Server server) {
     watched.removeIf(one -> !one.isRunning());
-    withOnlyCopies.retainAll(watched);
+    marked.retainAll(watched);
     watched.add(server);
     VolumeMounts mounts = server.startParameters().mounts();
     for (ConfBlock namespace : withFiles(server.startParameters().conf())) {
@@ -106,10 +108,8 @@ final class SurplusGate implements MeshListener {
 
   @Override
   public void full(Server server, StorageUsage usage) {
-    if (usage.outOfBlocks()) {
-      watched.stream()
-          .filter(one -> !one.equals(server) && !withOnlyCopies.contains(one))
-          .forEach(withOnlyCopies::add);
+    if (usage.outOfBlocks() && watched.contains(server) && !marked.contains(server)) {
+      marked.add(server);
     }
   }
 
@@ -141,10 +141,6 @@ final class SurplusGate implements MeshListener {
     for (ConfBlock namespace : withFiles(server.startParameters().conf())) {
       String file = id(server.startParameters().mounts(), paths(namespace).getFirst());
       long factor = server.setting(namespace.name(), "replication-factor");
-      if (withOnlyCopies.contains(server)) {
-        witnesses.put(file, new WitnessFile(Member.of(server), Optional.empty()));
-        continue;
-      }
       WitnessFile earlier = witnesses.get(file);
       boolean mayRecord =
           server.minClusterSize() >= 2 && hasCommitLevel(server, namespace.name(), CommitLevel.ALL);
@@ -161,12 +157,11 @@ final class SurplusGate implements MeshListener {
           && members.stream()
               .allMatch(
                   one ->
-                      !isFull(one)
+                      !isInDoubt(one)
                           && holdsReplicas(one, members.size(), namespace.name(), factor))) {
         List<Member> others =
             members.stream().filter(one -> !one.equals(server)).map(Member::of).toList();
-        witnesses.put(
-            file, new WitnessFile(Member.of(server), Optional.of(new Witness(others, factor))));
+        witnesses.put(file, new WitnessFile(Member.of(server), new Witness(others, factor)));
       }
     }
   }
@@ -233,10 +228,13 @@ final class SurplusGate implements MeshListener {
     /**
      * Does what the script does once a second, and returns whether the server may start.
      *
-     * @param allowed the namespaces that the pod's copy of the ConfigMap lists
+     * @param configMap the data of the pod's copy of the ConfigMap
      * @param isLocked whether another server has the lock of a path
      */
-    boolean poll(List<String> allowed, Predicate<String> isLocked) {
+    boolean poll(JsonObject configMap, Predicate<String> isLocked) {
+      List<String> allowed =
+          configMap.text(StartupFiles.SURPLUS_NAMESPACES).orElse("").lines().toList();
+      boolean areAllWatched = configMap.nonEmptyText(StartupFiles.UNWATCHED_PODS).isEmpty();
       while (!undecided.isEmpty()) {
         ConfBlock namespace = undecided.getFirst();
         String file = id(mounts, paths(namespace).getFirst());
@@ -244,7 +242,7 @@ final class SurplusGate implements MeshListener {
             paths(namespace).stream()
                 .filter(path -> mesh.hasHeader(mounts.volume(path), path))
                 .toList();
-        Witness witness = select(file, namespace.name()).orElse(null);
+        Witness witness = select(file, namespace.name(), areAllWatched).orElse(null);
         if (paths.isEmpty()) {
           blank.add(file);
         }
@@ -273,14 +271,16 @@ final class SurplusGate implements MeshListener {
       return true;
     }
 
-    private Optional<Witness> select(String file, String namespace) {
-      Optional<WitnessFile> own = Optional.ofNullable(witnesses.get(file));
-      boolean isRevoked = own.filter(one -> one.witness().isEmpty()).isPresent();
-      return ofOperator.isPresent()
-              && !isRevoked
-              && !ofOperator.get().clusterKey().equals(spentKeys.get(file))
-          ? resolve(ofOperator.get(), namespace)
-          : own.flatMap(WitnessFile::witness);
+    /** Takes the operator's witness if the pod's own one cannot give the proof. */
+    private Optional<Witness> select(String file, String namespace, boolean areAllWatched) {
+      return Optional.ofNullable(witnesses.get(file))
+          .map(WitnessFile::witness)
+          .filter(own -> areAllWatched && examine(own, namespace) != Proof.IMPOSSIBLE)
+          .or(
+              () ->
+                  ofOperator
+                      .filter(offered -> !offered.clusterKey().equals(spentKeys.get(file)))
+                      .flatMap(offered -> resolve(offered, namespace)));
     }
 
     private boolean keepsWaiting(Proof proof, Witness witness) {
@@ -316,7 +316,7 @@ final class SurplusGate implements MeshListener {
     }
     int size = witness.others().size();
     boolean isStable = server.isStableMemberOf(server.clusterView().size());
-    if (isFull(server) || (!isStable && (server.migrateThreads() == 0 || isCrowded(server)))) {
+    if (isInDoubt(server) || (!isStable && (server.migrateThreads() == 0 || isCrowded(server)))) {
       return Proof.IMPOSSIBLE;
     }
     if (server.clusterView().size() == size + 1 && Member.of(server).equals(member)) {
@@ -332,8 +332,9 @@ final class SurplusGate implements MeshListener {
         : Proof.PENDING;
   }
 
-  private static boolean isFull(Server server) {
-    return server.namespaces().stream().anyMatch(data -> server.stopsWrites(data.namespace()));
+  private boolean isInDoubt(Server server) {
+    return marked.contains(server)
+        || server.namespaces().stream().anyMatch(data -> server.stopsWrites(data.namespace()));
   }
 
   private boolean isCrowded(Server server) {
