@@ -28,9 +28,6 @@ public final class SurplusScript {
   /** A pod stops waiting once this many questions in a row have got no response. */
   public static final int MAX_SILENCES = 3;
 
-  /** The empty Aerospike set that a server has once it may have missed writes. */
-  static final String MISSED_WRITES_SET = "acko-missed-writes";
-
   /** Exists while the pod waits for the proof. */
   static final String WAITING_FILE = PersistedKey.AWAITING_COPIES.key();
 
@@ -60,7 +57,7 @@ public final class SurplusScript {
                   "MISSED_WRITES_FILE",
                   PersistedKey.MISSED_WRITES.key(),
                   "MISSED_WRITES_SET",
-                  MISSED_WRITES_SET,
+                  ObservedNamespace.MISSED_WRITES_SET,
                   "MAX_SETS",
                   ObservedNamespace.MAX_SETS,
                   "RESERVED_BLOCKS",

@@ -181,8 +181,10 @@ public record NodeInfoQuery(int size) {
           List<InfoFields> sets = sets(name, second);
           statistics.put(name, parser.serviceStatistics(sets.size()));
           second.reading(namespaceConfig(name)).known().ifPresent(one -> config.put(path, one));
-          sets.stream()
-              .limit(MAX_SET_CONFIGS)
+          Stream.concat(
+                  sets.stream().limit(MAX_SET_CONFIGS),
+                  sets.stream()
+                      .filter(set -> setName(set).equals(ObservedNamespace.MISSED_WRITES_SET)))
               .forEach(set -> config.put(path + "/" + setName(set), set));
         });
     return new ObservedService(statistics, new RunningConfig(config));

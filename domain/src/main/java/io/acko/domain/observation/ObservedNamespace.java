@@ -29,6 +29,9 @@ public record ObservedNamespace(
   /** How many set names a server can have in a namespace. It frees none while it runs. */
   public static final int MAX_SETS = 4095;
 
+  /** The empty set with which a pod marks a server that may have missed writes. */
+  public static final String MISSED_WRITES_SET = "acko-missed-writes";
+
   /**
    * Returns whether the namespace is in stop-writes or has no free storage block left. In the
    * second case, the node may still accept writes into the blocks that it has already begun to

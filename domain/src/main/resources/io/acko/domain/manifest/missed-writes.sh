@@ -7,10 +7,10 @@
 check_sets() {
   local IFS=';'
   info "sets/$1" || return
-  if [[ $value == *':set=__MISSED_WRITES_SET__:'* ]]; then doubt=missing-writes; fi
+  if [[ $value == *':set=__MISSED_WRITES_SET__:'* ]]; then doubt=1; fi
   # shellcheck disable=SC2086 # one word for each set
   set -- $value
-  if (($# >= __MAX_SETS__)); then doubt=out-of-set-names; fi
+  if (($# >= __MAX_SETS__)); then doubt=1; fi
 }
 # The start script copies the warnings about rejected writes to a file. Most name their namespace.
 has_logged_rejection() {
@@ -42,7 +42,8 @@ mark_missed_writes() {
   info "namespace/$namespace" || { (($? == 1)) || closed=1; return; }
   if is_near_rejection; then at_risk[$namespace]=1; fi
   [[ ${at_risk[$namespace]} ]] || has_logged_rejection || return 0
-  info "set-config:context=namespace;namespace=$namespace;set=__MISSED_WRITES_SET__;disable-eviction=true" &&
+  # Any setting creates the set. This one has its default, so it is no drift.
+  info "set-config:context=namespace;namespace=$namespace;set=__MISSED_WRITES_SET__;disable-eviction=false" &&
     marked[$namespace]=1
 }
 # Runs while the process $watcher does, or until the connection is closed.

@@ -36,7 +36,7 @@ read_key() { info "cluster-stable:ignore-migrations=$1" && [[ $value =~ $formed 
 # Sets $state if the namespace lacks room or still migrates, and adds it to $replicated if every
 # node has it and each of its writes has all replicas.
 describe_namespace() {
-  local nodes factor configured sending receiving fresh records used stop evict memory unreadable
+  local nodes factor configured sending receiving fresh records used stop evict memory unreadable doubt=''
   info "namespace/$1" && get nodes ns_cluster_size && get factor effective_replication_factor &&
     get configured replication-factor && get fresh migrate_fresh_partitions &&
     get sending migrate_tx_partitions_remaining && get receiving migrate_rx_partitions_remaining &&
@@ -50,23 +50,27 @@ describe_namespace() {
     ((memory > 0 && 100 - free + __MARGIN_PERCENT__ >= memory)); then
     crowded=1
   fi
-  [[ ";$value;" == *';stop_writes=false;'* && ";$value;" == *';hwm_breached=false;'* ]] || doubt=full
+  [[ ";$value;" == *';stop_writes=false;'* && ";$value;" == *';hwm_breached=false;'* ]] || full=1
   # With migrate-skip-unreadable, migrations end although records were not copied.
-  if get unreadable migrate_records_unreadable && ((unreadable > 0)); then doubt=damaged; fi
+  if get unreadable migrate_records_unreadable && ((unreadable > 0)); then doubt=1; fi
+  # Only a pod that stores the namespace marks its missed writes.
+  [[ $value =~ storage-engine\.(file|device)\[0\]= ]] || doubt=1
   # With that setting, a write is acknowledged before it has a second copy.
   if ((nodes == size && factor == configured && factor >= 2)) && ! commits master; then
     replicated+=" $1=$factor"
   fi
   if commits all; then replicated=" $1=committed$replicated"; fi
   if ((fresh > 0)); then replicated=" $1=fresh$replicated"; fi
-  check_sets "$1"
+  check_sets "$1" || return
+  if [[ $doubt ]]; then replicated=" $1=incomplete$replicated"; fi
 }
 # Prints "ID SIZE KEY GENERATION UPTIME MINIMUM PROGRESS STATE NAMESPACE=FACTOR...".
-# It adds "NAMESPACE=fresh" if the last rebalance found no copy of some partition, and
+# It adds "NAMESPACE=fresh" if the last rebalance found no copy of some partition,
+# "NAMESPACE=incomplete" if the server may lack records or writes, and
 # "NAMESPACE=committed" if no client can get an acknowledgement before a write has all replicas.
 describe() {
   local IFS=$' \t\n;' id size key generation uptime free threads minimum names name
-  local progress=0 migrates='' crowded='' doubt='' replicated='' state=stable
+  local progress=0 migrates='' crowded='' full='' replicated='' state=stable
   connect "$1" "$__SERVICE_PORT_VARIABLE__" && info node && [[ $value =~ $formed ]] && id=$value &&
     info statistics && get size cluster_size && get key cluster_key '([0-9A-F]+)' &&
     get generation cluster_generation && get uptime uptime && get free system_free_mem_pct &&
@@ -75,8 +79,8 @@ describe() {
   for name in $names; do describe_namespace "$name" || return; done
   # This request comes last, so it also shows a change of the cluster during the others.
   info "cluster-stable:size=$size;ignore-migrations=false" || return
-  if [[ $doubt ]]; then
-    state=$doubt
+  if [[ $full ]]; then
+    state=full
   elif [[ $value != "$key" || $migrates ]]; then
     state=migrating
     if [[ $crowded ]]; then state=crowded; fi
@@ -201,6 +205,8 @@ examine() {
     ((uptime >= up && (asked - uptime) - (time - up) <= __LATER_SECONDS__)) &&
       (((time - up) - (EPOCHSECONDS - uptime) <= __CLOCK_SECONDS__)) || return 2
     ((total += progress))
+    why="$host may lack records or writes"
+    [[ " $replicated " != *" $namespace=incomplete "* ]] || return 2
     why="$host is $state"
     [[ $state == stable || $state == migrating ]] || return 2
     if ((size == old_size && generation == was)); then

@@ -179,6 +179,24 @@ class StopWritesCheckTest {
     assertThat(cluster.operatorState().disruption().outOfBlocks()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({TARGET + ", false", OTHER + ", true"})
+  void scaleDownWaitsWhileARemainingPodHasMarkedMissedWrites(String marked, boolean waits) {
+    TestCluster cluster = running(ON_PVC, "objects=666");
+    cluster.status(cluster.status().withAppliedSpec(cluster.spec().document()));
+    String others = "ns=test:set=other:objects=0;".repeat(40);
+    cluster
+        .pod(marked)
+        .responses()
+        .set("sets/test", others + "ns=test:set=acko-missed-writes:objects=0;");
+
+    List<SafetyCheck> blockers =
+        blockers(cluster, DisruptionRequest.scaleDown("demo-0", 3, TARGET));
+
+    assertThat(blockers.contains(SafetyCheck.REPLICAS_COMPLETE)).isEqualTo(waits);
+    assertThat(blockers(cluster)).as("a restart that keeps the files").isEmpty();
+  }
+
   @Test
   void onlyNodeThatLacksWritesIsRefilled() {
     assertThat(refilled(recovered(TARGET))).containsExactly("test");

@@ -56,7 +56,7 @@ class SurplusScriptTest {
           + "migrate_rx_partitions_remaining=0;migrate_records_transmitted=5;data_used_pct=10;"
           + "storage-engine.stop-writes-used-pct=70;storage-engine.evict-used-pct=0;"
           + "stop-writes-sys-memory-pct=90;stop_writes=false;hwm_breached=false;namespaces=test;"
-          + "write-commit-level-override=all";
+          + "write-commit-level-override=all;storage-engine.file[0]=/test.dat";
   private static final String WITHOUT_POD =
       "cluster_size=2;ns_cluster_size=2;cluster_key=B0;cluster_generation=8;migrate_fresh_partitions=0";
 
@@ -306,6 +306,15 @@ class SurplusScriptTest {
     }
 
     assertThat(decide()).isEqualTo(outcome);
+  }
+
+  @Test
+  void keepsTheRecordsIfAnotherServerHasTheNamespaceOnlyInMemory() throws Exception {
+    leave();
+
+    nodes.getLast().values.remove("storage-engine.file[0]");
+
+    assertThat(decide()).isEqualTo("keeps");
   }
 
   @Test

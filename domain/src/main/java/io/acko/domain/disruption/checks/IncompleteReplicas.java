@@ -8,6 +8,7 @@ import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import java.util.ArrayList;
@@ -68,8 +69,7 @@ final class IncompleteReplicas {
   /** Returns what the user can do; empty if the disruption need not wait. */
   private static Optional<String> remedy(SafetyContext context, String name) {
     // A pod that is removed, that loses this namespace in its restart, or that gets a new PVC,
-    // discards its data in any case. A restart then cannot complete the other replicas first, so
-    // the disruption waits only if the counts show missing records.
+    // discards its data in any case.
     boolean losesNamespace =
         !context.targetsReturn()
             || NonPersistentNamespaces.lostInPlannedRestart(context.observed().resource())
@@ -81,15 +81,17 @@ final class IncompleteReplicas {
     if ((losesNamespace || losesPvc) && writes.missingReplicas() > 0) {
       return Optional.of("write the records of that time again");
     }
-    if (losesNamespace) {
-      return Optional.empty();
-    }
-    // Otherwise only a refill is blocked here. A refill is a restart that empties the pod's
-    // storage on purpose. If the namespace is full, the restart that adds room does not wait. It
-    // skips the refill instead.
     boolean full =
         NamespaceFacts.values(context, name, one -> new Reading.Known<>(one.isFull()))
             .anyMatch(Boolean::booleanValue);
+    if (losesNamespace) {
+      // The change of a full namespace may be the one that adds room.
+      return full ? Optional.empty() : restartOfIncompletePods(context, writes);
+    }
+
+    // Otherwise only a refill is blocked here. A refill is a restart that empties the pod's
+    // storage on purpose. If the namespace is full, the restart that adds room does not wait. It
+    // skips the refill instead.
     if (full
         || !RefillRequest.namespaces(context).contains(name)
         || !PlannedRefills.mayEmpty(context, name)) {
@@ -103,5 +105,30 @@ final class IncompleteReplicas {
     return Optional.of(
         (countsOnly ? "if deleted records have returned, delete them again; otherwise " : "")
             + "restart all pods once without a refill (onPlannedRestart: Keep), with room for deleted records that return");
+  }
+
+  /**
+   * A pod that is deleted keeps its files or is filled again, and migrations then complete its
+   * replicas. In memory, that would discard the writes that only this pod has.
+   */
+  private static Optional<String> restartOfIncompletePods(
+      SafetyContext context, MissingWrites writes) {
+    List<String> pods =
+        writes
+            .podsOutOfBlocks()
+            .map(ObservedPod::name)
+            .filter(pod -> !context.targets().contains(pod))
+            .toList();
+    boolean isStored =
+        context.observed().resource().appliedSpec().stream()
+            .anyMatch(
+                spec ->
+                    NonPersistentNamespaces.survivesRestart(
+                        spec, context.observed().names(), writes.namespace()));
+    return pods.isEmpty() || !isStored
+        ? Optional.empty()
+        : Optional.of(
+            "delete the pod %s, and wait until the cluster is stable; %s"
+                .formatted(pods.getFirst(), LastResort.DELETES_RETURN));
   }
 }

@@ -1,5 +1,6 @@
 package io.acko.domain.disruption.facts;
 
+import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
@@ -67,16 +68,26 @@ public record MissingWrites(SafetyContext context, String namespace) {
   }
 
   /**
-   * Returns the pods that have no free storage blocks now, or that the history lists because they
-   * had none. A pod stays listed until it is replaced.
+   * Returns the pods that have no free storage blocks now, that have marked a rejected write, or
+   * that the history lists for such a reason. A pod stays listed until it is replaced.
    */
   public Stream<ObservedPod> podsOutOfBlocks() {
     List<Uid> listed =
         context.operatorState().disruption().outOfBlocks().getOrDefault(namespace, List.of());
     Predicate<String> isOutOfBlocks =
-        has(one -> one.storage().hasAtMostWritableBlocks(0) && !one.replicationFactor().is(1));
+        has(one -> one.storage().hasAtMostWritableBlocks(0))
+            .or(this::hasMark)
+            .and(has(one -> !one.replicationFactor().is(1)));
     return context.observed().pods().stream()
         .filter(pod -> listed.contains(pod.uid()) || isOutOfBlocks.test(pod.name()));
+  }
+
+  private boolean hasMark(String pod) {
+    String set = RunningConfig.namespace(namespace) + "/" + ObservedNamespace.MISSED_WRITES_SET;
+    return context
+        .node(pod)
+        .map(node -> node.service().config().sections().containsKey(set))
+        .is(true);
   }
 
   /** Returns how many replicas are missing; 0 during migrations, when the counts are inexact. */
@@ -117,7 +128,8 @@ public record MissingWrites(SafetyContext context, String namespace) {
     if (others.isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of("ran out of free blocks on " + String.join(", ", others));
+    return Optional.of(
+        "has rejected writes or ran out of free blocks on " + String.join(", ", others));
   }
 
   /**

@@ -157,7 +157,7 @@ final class SurplusGate implements MeshListener {
           && members.stream()
               .allMatch(
                   one ->
-                      !isInDoubt(one)
+                      !isFull(one)
                           && holdsReplicas(one, members.size(), namespace.name(), factor))) {
         List<Member> others =
             members.stream().filter(one -> !one.equals(server)).map(Member::of).toList();
@@ -314,9 +314,15 @@ final class SurplusGate implements MeshListener {
     if (!server.isRunning() || server.isCutOff() || !mesh.resolvesNames()) {
       return Proof.SILENT;
     }
+    if (withFiles(server.startParameters().conf()).stream()
+        .noneMatch(stored -> stored.name().equals(namespace))) {
+      return Proof.IMPOSSIBLE;
+    }
     int size = witness.others().size();
     boolean isStable = server.isStableMemberOf(server.clusterView().size());
-    if (isInDoubt(server) || (!isStable && (server.migrateThreads() == 0 || isCrowded(server)))) {
+    if (marked.contains(server)
+        || isFull(server)
+        || (!isStable && (server.migrateThreads() == 0 || isCrowded(server)))) {
       return Proof.IMPOSSIBLE;
     }
     if (server.clusterView().size() == size + 1 && Member.of(server).equals(member)) {
@@ -332,9 +338,8 @@ final class SurplusGate implements MeshListener {
         : Proof.PENDING;
   }
 
-  private boolean isInDoubt(Server server) {
-    return marked.contains(server)
-        || server.namespaces().stream().anyMatch(data -> server.stopsWrites(data.namespace()));
+  private static boolean isFull(Server server) {
+    return server.namespaces().stream().anyMatch(data -> server.stopsWrites(data.namespace()));
   }
 
   private boolean isCrowded(Server server) {
