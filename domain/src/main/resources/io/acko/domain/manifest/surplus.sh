@@ -123,7 +123,7 @@ write_witness() {
     [[ $member == *" $namespace=$factor "* ]] || return 0
   done
   printf -v witness '\n%s' "${members[@]}"
-  store_witness "$POD_NAME $own_key $own_size $namespace=$factor$witness"
+  store_witness "$POD_NAME $own_key $own_size $namespace=$factor $paths$witness"
 }
 # Fails if another attempt may succeed. With a minimum of 1, this server could later serve alone,
 # and the others would not know that it has writes which they lack.
@@ -168,7 +168,7 @@ watch() {
   # The server opens its port after it has written the headers of its files.
   each_namespace unmark
   while info get-config:context=service && get minimum min-cluster-size; do
-    # A server without a cluster accepts no writes, so its witness stays true.
+    # A server without a cluster accepts no new writes, so its witness stays.
     if read_key true && [[ $value != "$seen" ]]; then
       each_namespace leave_cluster "$seen" "$value"
       seen=$value attempts=1
@@ -290,8 +290,13 @@ inspect_files() {
     if has_data "$path"; then used+=("$path"); fi
   done
 }
-# The members' generations show which witness is outdated: the pod's own after a reverted edit, or
-# that of a stopped operator.
+# A file that the last server did not have open can hold records that no running server has seen.
+lists_used_paths() {
+  why="the last server did not use all of these files"
+  for path in "${used[@]}"; do [[ ${witness%%$'\n'*} == *" $path "* ]] || return; done
+}
+# The witness of a stopped operator can be outdated, so the pod's own comes first. The operator lists
+# only the namespaces whose files stay the same.
 prove() {
   load_witness
   why="no witness shows that the cluster was stable with this pod"
@@ -299,7 +304,7 @@ prove() {
     why="another pod is too old to mark the writes that it misses"
     # The operator has checked that for its own restart.
     [[ $witness_size && $offered_key == "$witness_key" ]] && witness_key=
-  elif [[ $witness_size ]] && await_proof; then
+  elif [[ $witness_size ]] && lists_used_paths && await_proof; then
     return 0
   fi
   [[ $offered_key && $offered_key != "$witness_key" ]] && witness=$offered && await_proof

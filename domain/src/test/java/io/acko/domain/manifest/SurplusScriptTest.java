@@ -485,15 +485,16 @@ class SurplusScriptTest {
     assertThat(decide()).isEqualTo("empty");
   }
 
-  @Test
-  void witnessOfTheOperatorReplacesThatOfAnAbandonedFile() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"true, keeps", "false, empty"})
+  void keepsTheRecordsIfAnEditAddsAFileWithData(boolean exists, String outcome) throws Exception {
     leave();
-    write(
-        WITNESS,
-        Files.readString(directory.resolve(WITNESS)).replace(" A0 ", " 90 ").replace(" 7 ", " 3 "));
-    writeRestartWitness("demo-0-1");
+    write("etc/aerospike.conf", conf("file %1$s/test.dat %1$s/shadow.dat\nfile %1$s/added.dat"));
+    if (exists) {
+      write("added.dat", DATA);
+    }
 
-    assertThat(decide()).isEqualTo("empty");
+    assertThat(decide()).isEqualTo(outcome);
   }
 
   @Test

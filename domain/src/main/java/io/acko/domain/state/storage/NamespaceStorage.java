@@ -119,7 +119,8 @@ public record NamespaceStorage(
    * missing or cannot be parsed. {@code deletedOnRestart} is always false, because the file does
    * not show it.
    */
-  static List<NamespaceStorage> inConfigMap(ObservedCluster observed, int rack, Storage storage) {
+  public static List<NamespaceStorage> inConfigMap(
+      ObservedCluster observed, int rack, Storage storage) {
     String text = observed.configMapEntry(rack, PersistedKey.AEROSPIKE_CONF.key()).orElse("");
     return ConfParser.parse(text) instanceof Reading.Known(ConfFile conf)
         ? in(conf, storage)

@@ -189,14 +189,7 @@ class SurplusFilesTest {
 
   @Test
   void witnessIsInTheConfigMapFromTheDeletionUntilTheNextServerResponds() {
-    cluster.withSpec(TestCluster.changed(cluster.spec()));
-    for (int round = 0;
-        cluster.reconcile().plan().steps().stream().noneMatch(WriteStep::removesPod);
-        round++) {
-      assertThat(round).isLessThan(20);
-      assertThat(storedWitness()).isEmpty();
-      cluster.later(Duration.ofSeconds(3));
-    }
+    restartFirstPod();
     assertThat(storedWitness()).isPresent();
 
     cluster.addPod("demo-0-2", 0, "B0B").server(ServerContainerState.RUNNING);
@@ -209,8 +202,49 @@ class SurplusFilesTest {
     assertThat(storedWitness()).isEmpty();
   }
 
+  private void restartFirstPod() {
+    cluster.status(cluster.status().withAppliedSpec(cluster.spec().document()));
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
+    for (int round = 0;
+        cluster.reconcile().plan().steps().stream().noneMatch(WriteStep::removesPod);
+        round++) {
+      assertThat(round).isLessThan(20);
+      assertThat(storedWitness()).isEmpty();
+      cluster.later(Duration.ofSeconds(3));
+    }
+  }
+
   private Optional<String> storedWitness() {
     return cluster.observed().configMapEntry(0, StartupFiles.RESTART_WITNESS);
+  }
+
+  @Test
+  void noWitnessForAFileThatTheServerDoesNotUse() {
+    record(new DisruptionType.Restart(RestartReason.IMAGE_CHANGED), TestCluster.KEY);
+    assertThat(witness()).isPresent();
+
+    cluster.withUnappliedSpec(withRenamedFile());
+
+    assertThat(witness()).isEmpty();
+  }
+
+  @Test
+  void editOfTheFilesWithdrawsTheWitness() {
+    restartFirstPod();
+    assertThat(RestartWitnesses.stillValid(cluster.safety(), 0)).isPresent();
+
+    cluster.withUnappliedSpec(withRenamedFile());
+
+    assertThat(RestartWitnesses.stillValid(cluster.safety(), 0)).isEmpty();
+  }
+
+  private ClusterSpec withRenamedFile() {
+    String edit =
+        """
+        {aerospikeConfig: {namespaces: [{name: test, replication-factor: 2, storage-engine:
+          {type: device, file: /opt/aerospike/data/other.dat, filesize: 2G}}]}}
+        """;
+    return ClusterSpec.read(cluster.spec().document().overlaidBy(Doc.of(edit)));
   }
 
   @Test

@@ -69,7 +69,7 @@ final class SurplusGate implements MeshListener {
   private record Witness(List<Member> others, long factor) {}
 
   /** What a server has written to its volume. */
-  private record WitnessFile(Member own, Witness witness) {}
+  private record WitnessFile(Member own, Witness witness, List<String> paths) {}
 
   private enum Proof {
     GIVEN,
@@ -161,7 +161,9 @@ final class SurplusGate implements MeshListener {
                           && holdsReplicas(one, members.size(), namespace.name(), factor))) {
         List<Member> others =
             members.stream().filter(one -> !one.equals(server)).map(Member::of).toList();
-        witnesses.put(file, new WitnessFile(Member.of(server), new Witness(others, factor)));
+        witnesses.put(
+            file,
+            new WitnessFile(Member.of(server), new Witness(others, factor), paths(namespace)));
       }
     }
   }
@@ -242,7 +244,7 @@ final class SurplusGate implements MeshListener {
             paths(namespace).stream()
                 .filter(path -> mesh.hasHeader(mounts.volume(path), path))
                 .toList();
-        Witness witness = select(file, namespace.name(), areAllWatched).orElse(null);
+        Witness witness = select(file, namespace.name(), paths, areAllWatched).orElse(null);
         if (paths.isEmpty()) {
           blank.add(file);
         }
@@ -272,8 +274,10 @@ final class SurplusGate implements MeshListener {
     }
 
     /** Takes the operator's witness if the pod's own one cannot give the proof. */
-    private Optional<Witness> select(String file, String namespace, boolean areAllWatched) {
+    private Optional<Witness> select(
+        String file, String namespace, List<String> used, boolean areAllWatched) {
       return Optional.ofNullable(witnesses.get(file))
+          .filter(own -> own.paths().containsAll(used))
           .map(WitnessFile::witness)
           .filter(own -> areAllWatched && examine(own, namespace) != Proof.IMPOSSIBLE)
           .or(
@@ -311,6 +315,9 @@ final class SurplusGate implements MeshListener {
 
   private Proof examine(Member member, Witness witness, String namespace) {
     Server server = member.server();
+    if (!server.isRunning() && hasSuccessor(server) && mesh.resolvesNames()) {
+      return Proof.IMPOSSIBLE;
+    }
     if (!server.isRunning() || server.isCutOff() || !mesh.resolvesNames()) {
       return Proof.SILENT;
     }
@@ -336,6 +343,16 @@ final class SurplusGate implements MeshListener {
             && report(server, namespace, "migrate_fresh_partitions") == 0
         ? Proof.GIVEN
         : Proof.PENDING;
+  }
+
+  /** The script asks the pod, and sees from the uptime that another server responds. */
+  private boolean hasSuccessor(Server stopped) {
+    return mesh.running().stream()
+        .filter(one -> one.isOpen() && !one.isCutOff())
+        .anyMatch(
+            one ->
+                !Collections.disjoint(
+                    one.startParameters().names(), stopped.startParameters().names()));
   }
 
   private static boolean isFull(Server server) {

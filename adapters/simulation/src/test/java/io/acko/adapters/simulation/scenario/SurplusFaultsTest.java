@@ -38,6 +38,23 @@ class SurplusFaultsTest {
   private final WhiteBoxCluster cluster = new WhiteBoxCluster(/* seed= */ 5, MeshSettings.slow());
   private int deaths;
 
+  @Test
+  void correctingTheFileNameOfARecreatedClusterBringsItsRecordsBack() {
+    cluster.spec().retainPvcs(true).storageEngine(fileNamed("real.dat"));
+    start();
+    List<Integer> acknowledged = write(0, "new");
+    cluster.advance(FLUSHED);
+    cluster.env().user().deleteCluster();
+    cluster.await(() -> cluster.env().user().isGone() && cluster.pods().isEmpty());
+    cluster.spec().storageEngine(fileNamed("wrong.dat"));
+    cluster.env().user().applySpec();
+    cluster.advance(RESTARTED);
+
+    cluster.edit(spec -> spec.storageEngine(fileNamed("real.dat"))).advance(RESTARTED);
+
+    assertAllAreNew(acknowledged);
+  }
+
   @ParameterizedTest(name = "Keep: {0}, operator stopped: {1}")
   @CsvSource({"true, true", "false, true", "false, false"})
   void crashKeepsTheUpdatesThatAFullReplicaHasMissed(boolean keep, boolean isOperatorStopped) {
@@ -249,6 +266,10 @@ class SurplusFaultsTest {
         .filter(i -> cluster.env().aerospike().server(key(i)).orElseThrow().isOutOfBlocks("test"))
         .boxed()
         .toList();
+  }
+
+  private static JsonObject fileNamed(String name) {
+    return JsonObject.of("file", "/opt/aerospike/data/" + name);
   }
 
   private Mesh mesh() {

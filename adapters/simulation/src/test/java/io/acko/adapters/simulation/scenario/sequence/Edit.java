@@ -77,7 +77,7 @@ record Edit(
               .with(Trait.CANNOT_FINISH),
           of("lower the factor", set(FACTOR, 2)).on("4 pods with 3 replicas").after(DYNAMIC),
           of("raise the factor without dynamic updates", set(FACTOR, 3)),
-          of("rename the data file", NEW_FILE),
+          of("rename the data file", NEW_FILE).with(Trait.ABANDONS_FILES),
           of("enlarge the data file and its volume", LARGER_FILE, set(PVC_SIZE, "4Gi"))
               .with(Trait.REVERT_MAY_BE_REFUSED),
           of(
@@ -85,7 +85,8 @@ record Edit(
                   LARGER_FILE,
                   set(PVC_SIZE, "4Gi"))
               .with(Trait.LARGE_VOLUMES, Trait.REVERT_MAY_BE_REFUSED),
-          of("keep the records in memory", set(ENGINE, Map.of("type", "memory", "data-size", GIB))),
+          of("keep the records in memory", set(ENGINE, Map.of("type", "memory", "data-size", GIB)))
+              .with(Trait.ABANDONS_FILES),
           of(
               "refill all pods",
               set("operations[0]", Map.of("kind", "PodRestart", "id", "one", "refill", true))),
@@ -122,6 +123,8 @@ record Edit(
   enum Trait {
     /** A fault also hits while a restarted pod waits for the others to copy its records. */
     AWAITS_COPIES,
+    /** The revert loads files that no running server has used, so they are not provably surplus. */
+    ABANDONS_FILES,
     /** The operator cannot finish the edit, so the user reverts it in the end. */
     CANNOT_FINISH,
     /** The operator may refuse the revert. The user then keeps the edit. */

@@ -319,7 +319,8 @@ final class EditRun implements MeshListener {
       judges.fail(new Failure(Requirement.SEQUENCE_RUNS, "the fault finds no pod"));
       return;
     }
-    if (edit.mustKeepDeletes()) {
+    boolean loadsOldFiles = edit.has(Trait.ABANDONS_FILES) && editCase.step() != Step.EDIT;
+    if (edit.mustKeepDeletes() && !loadsOldFiles) {
       judges.deletes().requireNoneReturned("during an edit without a failure");
     }
     if (editCase.operator() != Operator.RUNS) {

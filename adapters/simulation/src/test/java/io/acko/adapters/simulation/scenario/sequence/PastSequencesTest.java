@@ -40,6 +40,7 @@ class PastSequencesTest {
         "2 pods, then stop the operator, then crash 1, then empty the volume of 1",
         "2 pods, then stop the operator, then crash 1, then scale the StatefulSet down by one",
         "3 pods, then stop the operator, then crash 1+2, then lose the volume of 1+2",
+        "3 pods, then crash 1+2, then stop 0+1+2",
         "3 pods, then add two pods, meanwhile stop 3+4",
         "3 pods, then add two pods, meanwhile lose the volume of 3+4",
         "3 pods, then crash 2, during the wait empty the volume of 1+2",
