@@ -83,7 +83,7 @@ public final class NetworkPolicyManifest {
     if (defaults.hasNetworkPolicy()) {
       sidecarPorts(spec)
           .filter(port -> !internal.ports().contains(port) && !admin.ports().contains(port))
-          .forEach(clients.ports()::add);
+          .forEach(port -> clients.ports().add(port));
     }
     Stream<Rule> rules =
         Stream.of(internal, admin, clients, open).filter(one -> !one.ports().isEmpty());

@@ -380,12 +380,15 @@ class DisruptionGuardTest {
             .put("source", JsonObject.build().put("emptyDir", JsonObject.EMPTY).build())
             .put("aerospike", JsonObject.build().put("path", path).build())
             .build();
+    JsonObject pvc =
+        Doc.of("{name: all, source: {persistentVolume: {size: 4Gi}}, aerospike: {path: /opt/aerospike}}");
     ClusterSpec spec =
         ClusterSpec.read(
             Clusters.specDocument(3)
                 .with("aerospikeConfig", config.with("namespaces", JsonArray.of(namespace)))
-                .with("storage", JsonObject.build().put("volumes", JsonArray.of(volume)).build()));
+                .with("storage", JsonObject.build().put("volumes", JsonArray.of(pvc, volume)).build()));
     TestCluster cluster = TestCluster.stable(spec);
+    cluster.status(cluster.status().withAppliedSpec(spec.document()));
     cluster.podNames().forEach(pod -> cluster.pod(pod).down("CrashLoopBackOff"));
     return cluster.withSpec(TestCluster.changed(spec));
   }

@@ -267,7 +267,7 @@ final class Scheduler implements StoreChange.Listener {
             host ->
                 rooms
                     .getOrDefault(host, NodeCapacity.DEFAULT)
-                    .fits(spec, (int) podsOn(host).filter(leaves.negate()).count()));
+                    .fits(spec, podsOn(host).filter(leaves.negate()).count()));
   }
 
   /** Evaluates node affinity, limited to zones and to {@code NotIn} on node names. */
