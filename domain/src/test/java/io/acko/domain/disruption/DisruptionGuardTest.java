@@ -358,13 +358,17 @@ class DisruptionGuardTest {
   @Test
   void emptyDirWithoutDataDoesNotBlock() {
     for (String elsewhere : List.of("/opt/aerospike/work", "/opt/aerospike/data2")) {
-      assertThat(examine(downWithAnEmptyDirectoryAt(elsewhere), repair("demo-0-1")))
+      TestCluster cluster = downWithAnEmptyDirectoryAt(elsewhere);
+      ClusterSpec running = withAnEmptyDirectoryAt(elsewhere);
+      cluster.status(cluster.status().withAppliedSpec(running.document()));
+
+      assertThat(examine(cluster, repair("demo-0-1")))
           .as(elsewhere)
           .isInstanceOf(SafetyResult.Safe.class);
     }
   }
 
-  private static TestCluster downWithAnEmptyDirectoryAt(String path) {
+  private static ClusterSpec withAnEmptyDirectoryAt(String path) {
     JsonObject engine =
         JsonObject.build()
             .put("type", "device")
@@ -381,14 +385,17 @@ class DisruptionGuardTest {
             .put("aerospike", JsonObject.build().put("path", path).build())
             .build();
     JsonObject pvc =
-        Doc.of("{name: all, source: {persistentVolume: {size: 4Gi}}, aerospike: {path: /opt/aerospike}}");
-    ClusterSpec spec =
-        ClusterSpec.read(
-            Clusters.specDocument(3)
-                .with("aerospikeConfig", config.with("namespaces", JsonArray.of(namespace)))
-                .with("storage", JsonObject.build().put("volumes", JsonArray.of(pvc, volume)).build()));
+        Doc.of(
+            "{name: all, source: {persistentVolume: {size: 4Gi}}, aerospike: {path: /opt/aerospike}}");
+    return ClusterSpec.read(
+        Clusters.specDocument(3)
+            .with("aerospikeConfig", config.with("namespaces", JsonArray.of(namespace)))
+            .with("storage", JsonObject.build().put("volumes", JsonArray.of(pvc, volume)).build()));
+  }
+
+  private static TestCluster downWithAnEmptyDirectoryAt(String path) {
+    ClusterSpec spec = withAnEmptyDirectoryAt(path);
     TestCluster cluster = TestCluster.stable(spec);
-    cluster.status(cluster.status().withAppliedSpec(spec.document()));
     cluster.podNames().forEach(pod -> cluster.pod(pod).down("CrashLoopBackOff"));
     return cluster.withSpec(TestCluster.changed(spec));
   }
