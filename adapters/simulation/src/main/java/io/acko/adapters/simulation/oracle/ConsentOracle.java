@@ -98,7 +98,7 @@ public final class ConsentOracle implements Oracle, MeshListener {
       boolean allAnswered = nodes.values().stream().allMatch(node -> node.known().isPresent());
       store.get(ObjectKey.of(key)).ifPresent(cluster -> judge(cluster, allAnswered));
     } else if (call instanceof IoRequest.UpdateStatus
-        && !(response instanceof IoResponse.Executed(StepOutcome.Done _))) {
+        && !(response instanceof IoResponse.Executed(StepOutcome outcome) && outcome.succeeded())) {
       needlessSince.clear();
     }
   }
