@@ -149,8 +149,8 @@ class MalformedInputTest {
           monitoring: {enabled: true, port: 70000}                        | 1 to 65535
           networkPolicyConfig: {enabled: true, type: calico}              | cilium, kubernetes
           podService: {serviceType: Headless}                             | ClusterIP, LoadBalancer
-          seedsFinderServices: {loadBalancer: {port: 0}}                  | 1 to 65535
-          seedsFinderServices: {loadBalancer: {externalTrafficPolicy: x}} | Cluster, Local
+          seedsFinderServices: {loadBalancer: {port: 0, loadBalancerSourceRanges: [10.0.0.0/8]}} | 1 to 65535
+          seedsFinderServices: {loadBalancer: {externalTrafficPolicy: x, loadBalancerSourceRanges: [10.0.0.0/8]}} | Cluster, Local
           storage: {cleanupThreads: 0}                                    | at least 1
           overrides: {size: 9}                                            | 1 to 8
           overrides: {scheduling: {podAntiAffinityLevel: always}}         | none, preferred

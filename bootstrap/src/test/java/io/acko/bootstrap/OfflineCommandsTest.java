@@ -53,8 +53,7 @@ class OfflineCommandsTest {
             "replication-factor: 2",
             "cgroup-mem-tracking: true",
             "direct-files: true",
-            "deletionProtection: true",
-            "onPlannedRestart: Refill");
+            "deletionProtection: true");
   }
 
   @Test
