@@ -56,7 +56,7 @@ class SimulateCommandTest {
     String text = run(1, "samples/file-3.yaml", "--fill", "60", "--deletes", "50");
 
     assertThat(text.replaceAll("\\s+", " "))
-        .contains("upgrade 60% OK 0 records lost, 0 of 50 deleted records returned")
+        .contains("upgrade 60% WAITS 0 records lost, 0 of 50 deleted records returned")
         .containsPattern("drain 60% LOSES DELETES 0 records lost, [1-9]\\d? of 50 deleted")
         .contains("DeletedRecordsMayHaveReturned: ");
     assertThat(run(0, "samples/device-3.yaml", "--fill", "0", "--deletes", "50"))

@@ -25,7 +25,7 @@ class RbacSufficiencyTest {
       new PodHooks(
           _ -> new ServerBehaviour.Normal(),
           _ -> Optional.empty(),
-          image -> !image.equals(NO_IMAGE));
+          image -> !image.endsWith(NO_IMAGE));
 
   /**
    * Covers the creation, a dynamic change, a rolling restart, a pod that fails to start, a rack
