@@ -60,6 +60,11 @@ class ClusterCreationTest {
               "statefulsets",
               "poddisruptionbudgets",
               "poddisruptionbudgets");
+      assertThat(rig.requests(begin))
+          .describedAs(
+              "for the defaults of the new cluster, and for the zones unless that list is cached")
+          .filteredOn(entry -> entry.verb().equals("list") && entry.resource().equals("nodes"))
+          .hasSizeBetween(1, 2);
       assertThat(rig.requests(begin).stream().dropWhile(entry -> !entry.dryRun()))
           .filteredOn(entry -> !entry.isWrite() && !entry.dryRun())
           .describedAs("reads after API discovery and the informers' initial lists")
@@ -67,8 +72,7 @@ class ClusterCreationTest {
           .filteredOn(entry -> !looksForCiliumCrd(entry) && !looksForOtherPolicies(entry))
           // For the zones of the pods, and for a second PDB, which is repeated after 30 seconds.
           .extracting(entry -> entry.verb() + " " + entry.resource())
-          .containsOnlyOnce("list nodes")
-          .containsOnly("list nodes", "list poddisruptionbudgets");
+          .isSubsetOf("list nodes", "list poddisruptionbudgets");
 
       AuditLog.Mark quiet = controlPlane.auditLog().mark();
       IdleAssertions.advance(rig, 10);
