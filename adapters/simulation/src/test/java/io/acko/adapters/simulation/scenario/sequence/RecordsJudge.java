@@ -42,9 +42,6 @@ final class RecordsJudge implements MeshListener {
   /** A running operator observes the cluster at least once within this time. */
   private static final int OBSERVATION_SECONDS = 15;
 
-  /** How many overlapping failures justify an exemption. */
-  private static final int MANY_FAILURES = 3;
-
   /** How the judge treats the destruction of a record. Without an exemption, it is forbidden. */
   record Verdict(Optional<Exemption> exemption) {
     static final Verdict FORBIDDEN = new Verdict(Optional.empty());
@@ -101,10 +98,6 @@ final class RecordsJudge implements MeshListener {
   private boolean bothSidesMayServe;
   private boolean changedWithoutOperator;
   private boolean splitWithoutOperator;
-
-  /** Whether many servers have crashed before their pods could read the cluster's first minimum. */
-  private boolean crashedWhileForming;
-
   private Optional<String> unreported = Optional.empty();
   private int unreportedRecentWrites;
 
@@ -134,7 +127,6 @@ final class RecordsJudge implements MeshListener {
   void faultKills(int pod) {
     crashed.add(pod);
     failed.add(pod);
-    crashedWhileForming |= filled.isEmpty() && failed.size() >= MANY_FAILURES;
   }
 
   /** Stops checking the records that the user gives up with {@link Exemption#USER_CONSENT}. */
@@ -177,7 +169,6 @@ final class RecordsJudge implements MeshListener {
         !accounts.areAllIn(cluster.data(ClusterUnderTest.podsOf(cluster.mesh().running())));
     changedWithoutOperator = false;
     splitWithoutOperator = false;
-    crashedWhileForming = false;
   }
 
   @Override
@@ -354,7 +345,7 @@ final class RecordsJudge implements MeshListener {
     if (bothSidesMayServe) {
       return Verdict.excusedBy(Exemption.BOTH_SIDES_SERVED);
     }
-    return changedWithoutOperator || crashedWhileForming
+    return changedWithoutOperator
         ? Verdict.excusedBy(Exemption.MEMBERSHIP_NOT_OBSERVED)
         : Verdict.FORBIDDEN;
   }
