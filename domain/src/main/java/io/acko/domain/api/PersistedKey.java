@@ -701,6 +701,13 @@ public enum PersistedKey {
       "a pod",
       Writer.SERVER_CONTAINER,
       "The log lines with which the running server has rejected writes of a replica."),
+  LAST_MINIMUM(
+      Kind.POD_FILE,
+      "/etc/aerospike/last-minimum",
+      "a pod",
+      Writer.SERVER_CONTAINER,
+      "The min-cluster-size of a server that stores records. The pod's next server uses it if the "
+          + "ConfigMap has no value."),
   EMPTIED_NAMESPACES(
       Kind.POD_FILE,
       "/etc/aerospike/emptied-namespaces",

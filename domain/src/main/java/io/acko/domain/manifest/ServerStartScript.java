@@ -44,6 +44,7 @@ final class ServerStartScript {
                   Map.entry("COMMIT_ALL", CommitLevel.ALL),
                   Map.entry("JOINED_FILE", ServerProbes.JOINED_FILE),
                   Map.entry("MINIMUM_KEY", StartupFiles.MIN_CLUSTER_SIZE),
+                  Map.entry("LAST_MINIMUM_FILE", PersistedKey.LAST_MINIMUM.key()),
                   Map.entry("MEMBERS_KEY", StartupFiles.MEMBERS),
                   Map.entry("REQUIRED_KEY", StartupFiles.REQUIRED_MEMBERS),
                   Map.entry("HAVE_DATA_KEY", StartupFiles.MEMBERS_HAVE_DATA),

@@ -45,6 +45,17 @@ public final class SurplusScript {
   /** How much later than in the witness a process may seem to have started. Uptimes are rounded. */
   public static final Duration LATER_START = Duration.ofSeconds(3);
 
+  /**
+   * A delete that times out this close to a change of the cluster is attributed to that change.
+   * With the usual heartbeat settings, the servers notice a departure within 2 to 6 s.
+   */
+  private static final Duration CLUSTER_CHANGE = Duration.ofSeconds(10);
+
+  private static final String LATE_DELETES_FUNCTIONS =
+      ShellScript.load(SurplusScript.class, "late-deletes.sh")
+          .render(Map.of("CHANGE_SECONDS", CLUSTER_CHANGE.toSeconds()))
+          .stripTrailing();
+
   private static final String WITNESS_FUNCTIONS =
       ShellScript.load(SurplusScript.class, "witness.sh")
           .render(Map.of("WITNESS_SUFFIX", PersistedKey.WITNESS.key()))
@@ -82,6 +93,8 @@ public final class SurplusScript {
                   Map.entry("WAITING_FILE", WAITING_FILE),
                   Map.entry("EMPTIED_FILE", EMPTIED_FILE),
                   Map.entry("MISSED_WRITES_FUNCTIONS", MISSED_WRITES_FUNCTIONS),
+                  Map.entry("LATE_DELETES_FUNCTIONS", LATE_DELETES_FUNCTIONS),
+                  Map.entry("LAST_MINIMUM_FILE", PersistedKey.LAST_MINIMUM.key()),
                   Map.entry("UNWATCHED_KEY", StartupFiles.UNWATCHED_PODS),
                   Map.entry("MAX_SILENCES", MAX_SILENCES),
                   Map.entry("MARGIN_PERCENT", MARGIN_PERCENT),

@@ -95,7 +95,7 @@ take_applied_settings 2>/dev/null < __APPLIED_SETTINGS_FILE__
 # Two settings come from the ConfigMap, because they also change while a pod is down. An outdated
 # replication factor would stall the cluster, and min-cluster-size follows the members.
 take_cluster_settings() {
-  local key value section minimum='' current='' required='' members=()
+  local key value section last minimum='' current='' required='' members=()
   local -A factors=()
   while read -r key value _; do
     case $key in
@@ -105,6 +105,8 @@ take_cluster_settings() {
     esac
   done
   for section in "${!factors[@]}"; do replace "$section" replication-factor "${factors[$section]}"; done
+  # A restarted container can see the ConfigMap of a minute ago, when a new cluster had no minimum.
+  [[ $minimum ]] || { read -r last < __LAST_MINIMUM_FILE__ && [[ $last == [2-9] ]] && minimum=$last; }
   read -r current < /configmap/__MINIMUM_KEY__
   read -r required < /configmap/__REQUIRED_KEY__
   if [[ $current == [1-9] ]]; then

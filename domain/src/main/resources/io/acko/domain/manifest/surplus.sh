@@ -10,7 +10,7 @@
 #      none of them has missed a write.
 #
 # $0 selects the task:
-#   watch           Keeps the witnesses up to date, and marks missed writes, while the server runs.
+#   watch           Keeps the witnesses up to date, marks missed writes, and notes the minimum.
 #   record          Writes them once, when the pod stops.
 #   decide          Waits for the proof, empties the files, and lists the emptied namespaces.
 #   describe HOST   Prints the state of one server.
@@ -19,6 +19,7 @@ __LOCK_FUNCTION__
 __ERASE_FUNCTIONS__
 __WITNESS_FUNCTIONS__
 __MISSED_WRITES_FUNCTIONS__
+__LATE_DELETES_FUNCTIONS__
 # Without a leading zero, which would make it octal.
 number='(0|[1-9][0-9]{0,14})' formed='^[1-9A-F][0-9A-F]*$'
 read_timeout=4
@@ -122,6 +123,7 @@ write_witness() {
   for member in "${factors[@]}"; do
     [[ $member == *" $namespace=$factor "* ]] || return 0
   done
+  has_late_deletes && return 0
   printf -v witness '\n%s' "${members[@]}"
   store_witness "$POD_NAME $own_key $own_size $namespace=$factor $paths$witness"
 }
@@ -144,13 +146,14 @@ record() {
 }
 # leave_cluster OLD_KEY NEW_KEY: from now on, no witness of the old cluster is true.
 leave_cluster() {
-  load_witness
+  has_late_deletes && return 0
   [[ $witness_key != "$2" && ${1:-$witness_size} ]] || return 0
   store_witness "$POD_NAME ${1:-$witness_key}"
 }
 # Removes the witness while this server can acknowledge a write that no other server has.
 check_acknowledgements() {
   info "namespace/$namespace" || return
+  check_late_deletes
   if ((minimum >= 2)) && commits all; then
     if [[ ${can_write_alone[$namespace]} ]]; then attempts=1; fi
     can_write_alone[$namespace]=
@@ -162,16 +165,19 @@ check_acknowledgements() {
 }
 unmark() { for path in $paths; do rm -f -- "$path"__EMPTIED_SUFFIX__; done; }
 watch() {
-  local minimum seen='' attempts=0
+  local minimum noted='' seen='' attempts=0
   local -A can_write_alone=()
   connect_locally || return
   # The server opens its port after it has written the headers of its files.
   each_namespace unmark
   while info get-config:context=service && get minimum min-cluster-size; do
+    [[ $minimum == "$noted" ]] || { echo "$minimum" > __LAST_MINIMUM_FILE__ && noted=$minimum; }
     # A server without a cluster accepts no new writes, so its witness stays.
-    if read_key true && [[ $value != "$seen" ]]; then
+    if ! read_key true; then
+      changed_at=$SECONDS
+    elif [[ $value != "$seen" ]]; then
       each_namespace leave_cluster "$seen" "$value"
-      seen=$value attempts=1
+      seen=$value attempts=1 changed_at=$SECONDS
     fi
     each_namespace check_acknowledgements
     if ((attempts > 0 && minimum >= 2)) && read_key false &&
@@ -298,7 +304,8 @@ lists_used_paths() {
 # The witness of a stopped operator can be outdated, so the pod's own comes first. The operator lists
 # only the namespaces whose files stay the same.
 prove() {
-  load_witness
+  why="a delete has reached a replica late, and may have removed a newer record there"
+  has_late_deletes && return 1
   why="no witness shows that the cluster was stable with this pod"
   if [[ -s /configmap/__UNWATCHED_KEY__ ]]; then
     why="another pod is too old to mark the writes that it misses"

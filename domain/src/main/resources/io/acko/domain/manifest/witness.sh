@@ -1,6 +1,7 @@
 # Stores the witness of $namespace with its first file or device, $first. It is one of:
 #   "POD KEY SIZE NAMESPACE=FACTOR PATH...", and "HOST GENERATION UPTIME TIME" for each other member
-#   "POD KEY"   The pod may have got other records since the cluster with that key.
+#   "POD KEY"                The pod may have got other records since the cluster with that key.
+#   "POD KEY late-deletes"   The pod may have the only copy of a record, in any cluster.
 # A raw device has it in the last 4 KiB of its header. A server does not use them, and clears them
 # at its start (drv_ssd.c).
 witness_page=2047

@@ -143,6 +143,20 @@ class ServerStartScriptTest {
     assertThat(conf).hasContent("service {\n}\n");
   }
 
+  @ParameterizedTest
+  @CsvSource({"'', '', 3", "min-cluster-size 1, '', 1", "'', 2, 2"})
+  void restartKeepsTheLastMinimumUnlessTheConfigMapHasOne(String line, String entry, int minimum)
+      throws Exception {
+    Path conf = Files.writeString(directory.resolve("aerospike.conf"), "service {\n}\n");
+    Files.writeString(directory.resolve("current.conf"), "service {\n" + line + "\n}\n");
+    Files.writeString(directory.resolve(StartupFiles.MIN_CLUSTER_SIZE), entry);
+    Files.writeString(directory.resolve("last-minimum"), "3\n");
+
+    start("true").waitFor();
+
+    assertThat(conf).hasContent("service {\n\tmin-cluster-size " + minimum + "\n}\n");
+  }
+
   @Test
   void eachStartTakesTheSettingsThatWereAppliedToItsFile() throws Exception {
     String original =

@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -76,6 +77,7 @@ class SurplusScriptTest {
     private final ServerSocket socket;
     private final Map<String, String> values = new ConcurrentHashMap<>();
     private final BlockingQueue<String> changes = new LinkedBlockingQueue<>();
+    private final Semaphore rounds = new Semaphore(0);
 
     Node(int number, int port) throws IOException {
       socket = new ServerSocket(port, 5, InetAddress.getByName("127.0.0." + number));
@@ -87,6 +89,12 @@ class SurplusScriptTest {
       Stream.of(fields.split(";", -1))
           .map(field -> field.split("=", 2))
           .forEach(pair -> values.put(pair[0], pair[1]));
+    }
+
+    /** Waits until the task {@code watch} has begun this many further rounds. */
+    void awaitRounds(int count) throws InterruptedException {
+      rounds.drainPermits();
+      rounds.acquire(count);
     }
 
     private void serve() {
@@ -116,6 +124,9 @@ class SurplusScriptTest {
     private String respond(String request) {
       if (request.startsWith("set-config")) {
         changes.add(request);
+      }
+      if (request.equals("cluster-stable:ignore-migrations=true")) {
+        rounds.release();
       }
       if (request.startsWith("cluster-stable")) {
         return values.getOrDefault("cluster-stable", values.getOrDefault("cluster_key", ""));
@@ -356,6 +367,63 @@ class SurplusScriptTest {
     nodes.forEach(node -> node.set(WITHOUT_POD));
 
     assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @Test
+  @Tag("full")
+  void watchNotesTheMinimumForTheNextServer() throws Exception {
+    Process watch = start("watch");
+    try {
+      awaitWitness(true);
+    } finally {
+      stop(watch);
+    }
+
+    assertThat(directory.resolve("etc/last-minimum")).hasContent("2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"client_delete_timeout=1", "retransmit_all_delete_repl_write=20"})
+  @Tag("full")
+  void keepsTheRecordsAfterALateDeleteWhoeverProvidesAWitness(String counter) throws Exception {
+    edit = script -> script.replace("> 10))", "> 0))");
+    Process watch = start("watch");
+    try {
+      awaitWitness(true);
+      nodes.getFirst().awaitRounds(2);
+      nodes.getFirst().set(counter);
+      awaitWitness(false);
+      nodes.forEach(node -> node.set("cluster_key=A1"));
+      nodes.getFirst().awaitRounds(2);
+    } finally {
+      stop(watch);
+    }
+    run("record");
+    writeRestartWitness("demo-0-1");
+    nodes.forEach(node -> node.set(WITHOUT_POD));
+
+    assertThat(decide()).isEqualTo("keeps");
+    assertThat(storedWitness()).doesNotContain("late-deletes");
+  }
+
+  @Test
+  @Tag("full")
+  void deletesThatTimeOutAsTheServerIsCutOffLeaveItsWitness() throws Exception {
+    edit = script -> script.replace("> 10))", "> 2))");
+    Process watch = start("watch");
+    try {
+      awaitWitness(true);
+      nodes.getFirst().awaitRounds(4);
+      nodes.getFirst().set("client_delete_timeout=1");
+      nodes.getFirst().awaitRounds(1);
+      nodes.getFirst().set("cluster-stable=ERROR::unstable-cluster");
+      nodes.getFirst().awaitRounds(4);
+    } finally {
+      stop(watch);
+    }
+    nodes.forEach(node -> node.set(WITHOUT_POD));
+
+    assertThat(decide()).isEqualTo("empty");
   }
 
   private void awaitWitness(boolean exists) throws InterruptedException {

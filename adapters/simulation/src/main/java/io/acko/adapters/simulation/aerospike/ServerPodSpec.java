@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.aerospike;
 
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.conf.PodConf;
+import io.acko.adapters.simulation.aerospike.conf.PodNotes;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.adapters.simulation.aerospike.server.ServerStartParameters;
 import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
@@ -31,9 +32,8 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
    *
    * @param configMap the copy of the ConfigMap that the start script reads
    * @param appliedSettings the pod's file with the settings that the operator has applied
-   * @param isUnfilled whether the pod has started without its records, and still lacks some
    */
-  Optional<String> conf(JsonObject configMap, String appliedSettings, boolean isUnfilled) {
+  Optional<String> conf(JsonObject configMap, String appliedSettings, PodNotes notes) {
     PodConf scripts = filling();
     JsonObject copied = PodFiles.of(store, pod);
     return copied
@@ -43,7 +43,7 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
             text ->
                 hasMigrationAgent()
                     ? scripts.atStart(
-                        text, ConfigHash.in(copied), configMap, appliedSettings, isUnfilled)
+                        text, ConfigHash.in(copied), configMap, appliedSettings, notes)
                     : text);
   }
 

@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.aerospike;
 
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
+import io.acko.adapters.simulation.aerospike.conf.PodNotes;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.adapters.simulation.aerospike.conf.StartupError;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
@@ -262,11 +263,12 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   /** Returns the {@code aerospike.conf} with which the pod's server would start now. */
   public Optional<String> conf(StoredObject pod) {
+    String uid = pod.uid().text();
     return new ServerPodSpec(store, pod)
         .conf(
             mountedConfigMap(pod),
             files.appliedSettings(pod),
-            unfilled.containsKey(pod.uid().text()));
+            new PodNotes(unfilled.containsKey(uid), surplus.lastMinimum(uid)));
   }
 
   /**

@@ -59,6 +59,9 @@ final class SurplusGate implements MeshListener {
   /** The first file of each namespace whose next server finds no data, by {@link #id}. */
   private final Set<String> blank = new TreeSet<>();
 
+  /** The {@code min-cluster-size} of each pod's last server with files, by pod UID. */
+  private final Map<String, Integer> lastMinimums = new TreeMap<>();
+
   /** A server process with the number of clusters that it had seen. */
   private record Member(Server server, int generation) {
     static Member of(Server server) {
@@ -86,6 +89,11 @@ final class SurplusGate implements MeshListener {
   /** Returns whether a file lacks its header because its records were surplus. */
   boolean hasEmptied(VolumeMounts mounts, String path) {
     return emptied.contains(id(mounts, path));
+  }
+
+  /** Returns the minimum that the task {@code watch} has noted in this pod. */
+  Optional<Integer> lastMinimum(String podUid) {
+    return Optional.ofNullable(lastMinimums.get(podUid));
   }
 
   /** Runs the task {@code watch} beside a new server, and marks the namespaces that start empty. */
@@ -141,6 +149,7 @@ final class SurplusGate implements MeshListener {
     for (ConfBlock namespace : withFiles(server.startParameters().conf())) {
       String file = id(server.startParameters().mounts(), paths(namespace).getFirst());
       long factor = server.setting(namespace.name(), "replication-factor");
+      lastMinimums.put(server.startParameters().podUid(), server.minClusterSize());
       WitnessFile earlier = witnesses.get(file);
       boolean mayRecord =
           server.minClusterSize() >= 2 && hasCommitLevel(server, namespace.name(), CommitLevel.ALL);

@@ -2,6 +2,7 @@ package io.acko.adapters.testkit.kubelet;
 
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.conf.PodConf;
+import io.acko.adapters.simulation.aerospike.conf.PodNotes;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.adapters.simulation.aerospike.conf.StartupError;
 import io.acko.adapters.simulation.kubernetes.PodFiles;
@@ -196,11 +197,7 @@ final class PodLifecycle {
             .map(
                 text ->
                     scripts.atStart(
-                        text,
-                        ConfigHash.in(copied),
-                        configMap,
-                        appliedSettings,
-                        /* isUnfilled= */ false)),
+                        text, ConfigHash.in(copied), configMap, appliedSettings, PodNotes.NONE)),
         now);
   }
 

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Substitutes a pod's values for the placeholders in the configuration, like the init container.
@@ -45,16 +46,16 @@ public record PodConf(String pod, String address, String node, String advertised
    * @param hash the hash of the file, as the init container has noted it
    * @param configMap the data of the ConfigMap; empty for a pod that mounts none
    * @param appliedSettings the text of the pod's annotation
-   * @param isUnfilled whether the pod has started without its records, and still lacks some
+   * @param notes what the earlier runs of the container have left in the pod
    */
   public String atStart(
-      String text, String hash, JsonObject configMap, String appliedSettings, boolean isUnfilled) {
+      String text, String hash, JsonObject configMap, String appliedSettings, PodNotes notes) {
     ConfEdits edits = new ConfEdits();
     if (appliedSettings.startsWith("file " + hash + "\n")) {
       appliedSettings.lines().skip(1).forEach(line -> addApplied(edits, line.split(" ", 3)));
     }
     if (!configMap.isEmpty()) {
-      addClusterSettings(edits, configMap, isUnfilled);
+      addClusterSettings(edits, configMap, notes);
     }
     configMap
         .text(StartupFiles.COMMIT_ALL_NAMESPACES)
@@ -74,7 +75,7 @@ public record PodConf(String pod, String address, String node, String advertised
     edits.replace(words[0], words[1], values);
   }
 
-  private void addClusterSettings(ConfEdits edits, JsonObject configMap, boolean isUnfilled) {
+  private void addClusterSettings(ConfEdits edits, JsonObject configMap, PodNotes notes) {
     Map<String, String> factors = new TreeMap<>();
     Optional<String> inFile = Optional.empty();
     String namespace = "";
@@ -93,9 +94,12 @@ public record PodConf(String pod, String address, String node, String advertised
     factors.forEach((section, factor) -> edits.replace(section, FACTOR, List.of(factor)));
     Optional<String> calculated =
         StartupFiles.number(configMap, StartupFiles.MIN_CLUSTER_SIZE)
-            .map(size -> String.valueOf(ownMinimum(size, configMap, isUnfilled)));
+            .map(size -> String.valueOf(ownMinimum(size, configMap, notes.isUnfilled())));
+    Optional<String> last = notes.lastMinimum().filter(size -> size > 1).map(String::valueOf);
     edits.replace(
-        "service", MINIMUM, (calculated.isPresent() ? calculated : inFile).stream().toList());
+        "service",
+        MINIMUM,
+        Stream.of(calculated, inFile, last).flatMap(Optional::stream).limit(1).toList());
   }
 
   /** Replaces whole words only. */
