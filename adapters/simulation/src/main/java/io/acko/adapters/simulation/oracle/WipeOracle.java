@@ -179,9 +179,13 @@ public final class WipeOracle implements Oracle, MeshListener {
             .isEmpty();
   }
 
-  /** Returns whether a stable cluster of the running servers has all its replicas. */
+  /**
+   * Returns whether a stable cluster of the running servers has all its replicas. A server that is
+   * starting and has never had a cluster has accepted no write, so it does not count.
+   */
   private boolean isSurplus() {
-    List<Server> running = mesh.running();
+    List<Server> running =
+        mesh.running().stream().filter(one -> one.clusterView().clusterGeneration() > 0).toList();
     return !running.isEmpty()
         && running.stream()
             .allMatch(
