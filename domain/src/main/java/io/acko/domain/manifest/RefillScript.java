@@ -25,6 +25,7 @@ final class RefillScript {
                   "INFO_FUNCTION", ShellScript.INFO_FUNCTION.stripTrailing(),
                   "LOCK_FUNCTION", ShellScript.LOCK_FUNCTION,
                   "ERASE_FUNCTIONS", ShellScript.ERASE_FUNCTIONS,
+                  "ORIGIN_FUNCTIONS", ShellScript.ORIGIN_FUNCTIONS,
                   "DUE_KEY", StartupFiles.REFILL_DUE,
                   "TIMEOUT_SECONDS", StartupFiles.REFILL_TIMEOUT.toSeconds(),
                   "EMPTIED", ObservedRefill.EMPTIED,

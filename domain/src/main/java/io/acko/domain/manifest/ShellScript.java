@@ -2,6 +2,7 @@ package io.acko.domain.manifest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.acko.domain.api.PersistedKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -36,6 +37,14 @@ public final class ShellScript {
   /** Defines the bash functions that erase a raw device. They need a function {@code say}. */
   static final String ERASE_FUNCTIONS =
       load(ShellScript.class, "erase.sh").render().stripTrailing();
+
+  /**
+   * Defines the checks of which server has last used a file. They need {@link #ERASE_FUNCTIONS}.
+   */
+  static final String ORIGIN_FUNCTIONS =
+      load(ShellScript.class, "origin.sh")
+          .render(Map.of("WITNESS_SUFFIX", PersistedKey.WITNESS.key()))
+          .stripTrailing();
 
   private final String name;
   private final String text;

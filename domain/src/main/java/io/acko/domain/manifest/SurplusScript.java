@@ -53,7 +53,14 @@ public final class SurplusScript {
 
   private static final String LATE_DELETES_FUNCTIONS =
       ShellScript.load(SurplusScript.class, "late-deletes.sh")
-          .render(Map.of("CHANGE_SECONDS", CLUSTER_CHANGE.toSeconds()))
+          .render(
+              Map.of(
+                  "CHANGE_SECONDS",
+                  CLUSTER_CHANGE.toSeconds(),
+                  "STALL_SECONDS",
+                  STALL_TIMEOUT.toSeconds(),
+                  "WAITING_FILE",
+                  WAITING_FILE))
           .stripTrailing();
 
   private static final String WITNESS_FUNCTIONS =
@@ -83,6 +90,7 @@ public final class SurplusScript {
                   Map.entry("INFO_FUNCTION", ShellScript.INFO_FUNCTION.stripTrailing()),
                   Map.entry("LOCK_FUNCTION", ShellScript.LOCK_FUNCTION),
                   Map.entry("ERASE_FUNCTIONS", ShellScript.ERASE_FUNCTIONS),
+                  Map.entry("ORIGIN_FUNCTIONS", ShellScript.ORIGIN_FUNCTIONS),
                   Map.entry("WITNESS_FUNCTIONS", WITNESS_FUNCTIONS),
                   Map.entry("RESTART_WITNESS_KEY", StartupFiles.RESTART_WITNESS),
                   Map.entry("SCRIPT_VARIABLE", VARIABLE),

@@ -1,26 +1,65 @@
 # A replica applies a delete without comparing times (replica_write.c). If the delete arrives after
 # the next write of its key, only the master has that record. The master counts such deletes, because
 # they time out or are sent again. It then keeps its records at its next start, which fills the replica.
-declare -A late_counts=() late_at=()
+declare -A counts=() late_at=() write_deleted_at=()
 changed_at=0
-# Loads the witness.
-has_late_deletes() { load_witness; [[ $witness == *' late-deletes' ]]; }
-# Reads the counters from the last response. Deletes also time out when a member leaves or this
-# server is cut off. Those are harmless, because the server that has missed them is filled again.
-check_late_deletes() {
-  local counts='' rest=$value
-  while [[ $rest =~ _delete_(timeout|repl_write)=([1-9][0-9]*)(.*) ]]; do
-    counts+="${BASH_REMATCH[2]} " rest=${BASH_REMATCH[3]}
+# The note is beside each file, because an edit can change their order.
+has_late_deletes() {
+  local path
+  for path in $paths; do notes_late_deletes "$path" && return 0; done
+  return 1
+}
+store_beside_each_file() {
+  local first result=0
+  for first in $paths; do store_witness "$1" || result=1; done
+  return "$result"
+}
+# has_risen PATTERN: whether a counter of the last response has changed whose name ends like that.
+has_risen() {
+  local now='' rest=$value key="$namespace $1"
+  while [[ $rest =~ ($1)=([1-9][0-9]*) ]]; do
+    now+="${BASH_REMATCH[2]} " rest=${rest#*"${BASH_REMATCH[0]}"}
   done
-  if [[ $counts != "${late_counts[$namespace]}" ]] && ((SECONDS - changed_at > __CHANGE_SECONDS__)); then
+  [[ $now != "${counts[$key]}" ]] && counts[$key]=$now
+}
+is_recent() { [[ $1 ]] && ((SECONDS - $1 <= __CHANGE_SECONDS__)); }
+# A write or a UDF can also remove its record. Its timeout counts only while clients do that.
+has_new_late_deletes() {
+  local late=''
+  has_risen 'deleted_last_bin|lang_delete_success' && write_deleted_at[$namespace]=$SECONDS
+  has_risen '_write_timeout|_udf_timeout|_write_repl_write|_udf_repl_write' &&
+    is_recent "${write_deleted_at[$namespace]}" && late=1
+  has_risen '_delete_timeout|_delete_repl_write' || [[ $late ]]
+}
+# Deletes also time out when a member leaves or this server is cut off. Those are harmless, because
+# the server that has missed them is filled again.
+check_late_deletes() {
+  if has_new_late_deletes && ! is_recent "$changed_at"; then
     late_at[$namespace]=${late_at[$namespace]:-$SECONDS}
   fi
-  late_counts[$namespace]=$counts
   local since=${late_at[$namespace]}
   [[ $since ]] || return 0
   if ((changed_at >= since)); then
     late_at[$namespace]=
-  elif ((SECONDS - since > __CHANGE_SECONDS__)); then
-    { has_late_deletes || store_witness "$POD_NAME $seen late-deletes"; } && late_at[$namespace]=
+  elif ! is_recent "$since"; then
+    store_beside_each_file "$POD_NAME $seen late-deletes" && late_at[$namespace]=
   fi
+}
+has_member_of_old_cluster() {
+  local name host
+  while read -r name host _; do
+    [[ $name == mesh-seed-address-port && $host != "$POD_NAME".* ]] && ask "$host" || continue
+    was_used_in "$key" "$first" && return 0
+  done < /configmap/aerospike.conf
+  return 1
+}
+# A server that returns before the others have dropped it sends them none of its records.
+end_late_deletes() {
+  local since=$SECONDS
+  while has_member_of_old_cluster; do
+    ((SECONDS - since < __STALL_SECONDS__)) || return 0
+    true > __WAITING_FILE__
+    sleep 1
+  done
+  store_beside_each_file ''
 }

@@ -24,6 +24,7 @@ finish() {
 __INFO_FUNCTION__
 __LOCK_FUNCTION__
 __ERASE_FUNCTIONS__
+__ORIGIN_FUNCTIONS__
 # ask PORT HOST QUERY: prints the node's cluster size and key, and its response to QUERY.
 ask() {
   read_timeout=4
@@ -41,6 +42,13 @@ select_paths() {
     if [[ ,$1, == *",${place%%=*},"* && -e ${place#*=} ]]; then paths+=("${place#*=}"); fi
   done
 }
+# check_origin PATH: the other nodes hold only the records of the cluster that the last server has left.
+check_origin() {
+  local end
+  has_data "$1" && ! has_erasure_note "$1" || return 0
+  was_used_in "$left_key" "$1" || finish "the last server did not use $1"
+  if notes_late_deletes "$1"; then finish "a late delete may have removed a newer record from a replica"; fi
+}
 erase() {
   for path in "${paths[@]}"; do finish_erasure "$path"; done
   finish __EMPTIED__
@@ -52,6 +60,8 @@ empty() {
   for path in "${paths[@]}"; do
     [ -w "$path" ] || finish "$path is not writable"
     is_device "$path" || lock_data_file "$path" || finish "another server uses the data file $path"
+    # The repair of a broken pod has no such key, because its header may be damaged.
+    [ -z "$left_key" ] || check_origin "$path"
   done
   for path in "${paths[@]}"; do
     if is_device "$path"; then
@@ -76,8 +86,8 @@ fi
 trap 'exit 143' TERM
 valid_at=0 reached_at=0
 while true; do
-  words=()
-  if [ -r "$command_file" ]; then read -r -a words < "$command_file" || true; fi
+  words=() left_key=
+  if [ -r "$command_file" ]; then { read -r -a words && read -r left_key; } < "$command_file" || true; fi
   if [ "${#words[@]}" = 0 ]; then
     [ -e "$due_file" ] || finish "no refill was due when the pod started"
     reached_at=$SECONDS

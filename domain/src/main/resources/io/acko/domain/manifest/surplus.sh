@@ -4,7 +4,7 @@
 # The proof has two parts:
 #   1. A witness. It says that the cluster was stable with this pod, and lists the process and the
 #      cluster_generation of each other member. The pod keeps it with its data. For a planned
-#      restart, the operator provides one too.
+#      restart, the operator provides one too. The header of each file must name the same cluster.
 #   2. Now, each of those processes still runs and has seen exactly one change, the departure of
 #      this pod. Their migrations have ended, the replication factor is in effect without it, and
 #      none of them has missed a write.
@@ -17,6 +17,7 @@
 __INFO_FUNCTION__
 __LOCK_FUNCTION__
 __ERASE_FUNCTIONS__
+__ORIGIN_FUNCTIONS__
 __WITNESS_FUNCTIONS__
 __MISSED_WRITES_FUNCTIONS__
 __LATE_DELETES_FUNCTIONS__
@@ -125,7 +126,7 @@ write_witness() {
   done
   has_late_deletes && return 0
   printf -v witness '\n%s' "${members[@]}"
-  store_witness "$POD_NAME $own_key $own_size $namespace=$factor $paths$witness"
+  store_witness "$POD_NAME $own_key $own_size $namespace=$factor$witness"
 }
 # Fails if another attempt may succeed. With a minimum of 1, this server could later serve alone,
 # and the others would not know that it has writes which they lack.
@@ -147,6 +148,7 @@ record() {
 # leave_cluster OLD_KEY NEW_KEY: from now on, no witness of the old cluster is true.
 leave_cluster() {
   has_late_deletes && return 0
+  load_witness
   [[ $witness_key != "$2" && ${1:-$witness_size} ]] || return 0
   store_witness "$POD_NAME ${1:-$witness_key}"
 }
@@ -163,9 +165,12 @@ check_acknowledgements() {
     if [[ $witness_size ]]; then store_witness ''; fi
   fi
 }
+# The server leaves its writes in the page cache. After a fill, those include records that the next
+# pod is about to erase. The server's own buffers reach the file within flush-max-ms, by default 1 s.
+sync_files() { (sleep 2; for path in $paths; do sync "$path"; done) 3>&- & }
 unmark() { for path in $paths; do rm -f -- "$path"__EMPTIED_SUFFIX__; done; }
 watch() {
-  local minimum noted='' seen='' attempts=0
+  local minimum noted='' synced='' seen='' attempts=0
   local -A can_write_alone=()
   connect_locally || return
   # The server opens its port after it has written the headers of its files.
@@ -180,6 +185,10 @@ watch() {
       seen=$value attempts=1 changed_at=$SECONDS
     fi
     each_namespace check_acknowledgements
+    if [[ $synced != "$seen" ]] && read_key false; then
+      synced=$seen
+      each_namespace sync_files
+    fi
     if ((attempts > 0 && minimum >= 2)) && read_key false &&
       ((attempts++ < 10 || attempts % 30 == 0)) && (record); then
       attempts=0
@@ -234,12 +243,16 @@ is_allowed() {
 }
 # The servers also look stable for some milliseconds after a change, so the proof must repeat.
 await_proof() {
-  local pod old_size factors factor members=() proofs=0 earlier='' since=$SECONDS silences=0 total agreed
+  local pod old_key old_size factors factor members=() proofs=0 earlier='' since=$SECONDS silences=0 total agreed
   why="the witness is damaged"
-  { read -r pod _ old_size factors && mapfile -t members; } < <(printf '%s\n' "$witness") &&
+  { read -r pod old_key old_size factors && mapfile -t members; } < <(printf '%s\n' "$witness") &&
     [[ $pod == "$POD_NAME" && $old_size == [3-9] ]] && ((${#members[@]} == old_size - 1)) || return
   why="the witness does not list this namespace"
   [[ " $factors " =~ " $namespace="([2-8])" " ]] && factor=${BASH_REMATCH[1]} || return
+  for path in "${used[@]}"; do
+    why="the last server did not use $path"
+    was_used_in "$old_key" "$path" || return
+  done
   while true; do
     is_allowed || return
     examine
@@ -257,11 +270,6 @@ await_proof() {
     fi
     if ((proofs > 0)); then sleep 0.2; else sleep 1; fi
   done
-}
-# A file that an edit has just added does not exist yet.
-has_data() {
-  local text
-  if is_device "$1"; then read_device "$1" 0 && [[ $text ]]; else [[ -s $1 ]]; fi
 }
 lock_files() {
   for path in "${used[@]}"; do
@@ -296,22 +304,17 @@ inspect_files() {
     if has_data "$path"; then used+=("$path"); fi
   done
 }
-# A file that the last server did not have open can hold records that no running server has seen.
-lists_used_paths() {
-  why="the last server did not use all of these files"
-  for path in "${used[@]}"; do [[ ${witness%%$'\n'*} == *" $path "* ]] || return; done
-}
-# The witness of a stopped operator can be outdated, so the pod's own comes first. The operator lists
-# only the namespaces whose files stay the same.
+# The witness of a stopped operator can be outdated, so the pod's own comes first.
 prove() {
   why="a delete has reached a replica late, and may have removed a newer record there"
   has_late_deletes && return 1
+  load_witness
   why="no witness shows that the cluster was stable with this pod"
   if [[ -s /configmap/__UNWATCHED_KEY__ ]]; then
     why="another pod is too old to mark the writes that it misses"
     # The operator has checked that for its own restart.
     [[ $witness_size && $offered_key == "$witness_key" ]] && witness_key=
-  elif [[ $witness_size ]] && lists_used_paths && await_proof; then
+  elif [[ $witness_size ]] && await_proof; then
     return 0
   fi
   [[ $offered_key && $offered_key != "$witness_key" ]] && witness=$offered && await_proof
@@ -327,8 +330,9 @@ decide() {
   else
     say "namespace $namespace keeps its records: $why"
   fi
+  if has_late_deletes; then end_late_deletes; fi
   # The next server can get records that the members of either witness lack.
-  store_witness "${offered_key:+$POD_NAME $offered_key}"
+  has_late_deletes || store_witness "${offered_key:+$POD_NAME $offered_key}"
 }
 # Sets $offered and $offered_key if the operator has a witness for this pod.
 read_offer() {

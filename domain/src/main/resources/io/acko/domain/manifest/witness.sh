@@ -1,10 +1,7 @@
 # Stores the witness of $namespace with its first file or device, $first. It is one of:
-#   "POD KEY SIZE NAMESPACE=FACTOR PATH...", and "HOST GENERATION UPTIME TIME" for each other member
+#   "POD KEY SIZE NAMESPACE=FACTOR", and "HOST GENERATION UPTIME TIME" for each other member
 #   "POD KEY"                The pod may have got other records since the cluster with that key.
 #   "POD KEY late-deletes"   The pod may have the only copy of a record, in any cluster.
-# A raw device has it in the last 4 KiB of its header. A server does not use them, and clears them
-# at its start (drv_ssd.c).
-witness_page=2047
 has_own_header() {
   local text
   # An edit can name the file of another namespace, and the names of devices can change in a reboot.
@@ -12,16 +9,10 @@ has_own_header() {
 }
 # Sets $witness, which is empty if there is none, and its $witness_key and $witness_size.
 load_witness() {
-  local file=${first}__WITNESS_SUFFIX__
-  witness='' witness_key='' witness_size=''
-  if is_device "$first"; then
-    IFS= read -r -d '' witness < <(dd if="$first" bs=4096 skip=$witness_page count=1 status=none)
-  elif [[ -e $file ]]; then
-    IFS= read -r -d '' witness < "$file"
-    # A write to a full disk leaves an empty file. It may have been meant to end the operator's witness.
-    witness=${witness:-$POD_NAME ${offered_key:-0}}
-  fi
-  witness=${witness%$'\n'}
+  witness_key='' witness_size=''
+  read_witness "$first"
+  # A write to a full disk leaves an empty file. It may have been meant to end the operator's witness.
+  if [[ -e ${first}__WITNESS_SUFFIX__ ]]; then witness=${witness:-$POD_NAME ${offered_key:-0}}; fi
   [[ ! $witness =~ ^[^\ ]+\ ([0-9A-F]+)(\ ([0-9]))? ]] ||
     witness_key=${BASH_REMATCH[1]} witness_size=${BASH_REMATCH[3]}
 } 2>/dev/null

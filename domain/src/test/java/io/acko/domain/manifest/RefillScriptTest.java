@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the script in a shell against two scripted nodes, with a file in place of a device. */
@@ -113,6 +114,24 @@ class RefillScriptTest {
     }
     assertKept();
     assertThat(directory.resolve("shadow.dat")).hasContent("records");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "A0, '', emptied",
+    "90, '', the last server did not use shadow.dat",
+    "A0, demo-0-1 A0 late-deletes, a late delete may have removed a newer record from a replica"
+  })
+  void plannedRefillEmptiesOnlyWhatTheOtherNodesHold(String key, String note, String report)
+      throws Exception {
+    Files.write(directory.resolve("test.dat"), DataFiles.header("test", "A0"));
+    Files.write(directory.resolve("test.raw"), DataFiles.header("test", "A0"));
+    Files.write(directory.resolve("shadow.dat"), DataFiles.header("test", key));
+    write("shadow.dat.acko-witness", note);
+    write("command", Files.readString(directory.resolve("command")) + "\nA0");
+
+    assertThat(run()).isEqualTo(report);
+    assertThat(Files.size(directory.resolve("test.dat")) == 0).isEqualTo(report.equals("emptied"));
   }
 
   @Test

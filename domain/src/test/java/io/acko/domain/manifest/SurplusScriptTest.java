@@ -47,8 +47,7 @@ class SurplusScriptTest {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
   private static final String WITNESS = "test.dat.acko-witness";
 
-  /** The header of a data file has the name of its namespace at offset 12. */
-  private static final String DATA = "magic-versiotest\0records";
+  private static final String DATA = data("test", "A0");
 
   private static final String STABLE =
       "cluster_size=3;cluster_key=A0;cluster_generation=7;uptime=100;system_free_mem_pct=80;"
@@ -331,7 +330,7 @@ class SurplusScriptTest {
   @Test
   void keepsAllFilesIfOneBelongsToAnotherNamespace() throws Exception {
     leave();
-    write("shadow.dat", "magic-versioother\0records");
+    write("shadow.dat", data("other", "A0"));
 
     assertThat(decide()).isEqualTo("keeps");
   }
@@ -383,14 +382,14 @@ class SurplusScriptTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"client_delete_timeout=1", "retransmit_all_delete_repl_write=20"})
+  @ValueSource(strings = {"client_delete_timeout=1", "client_write_timeout=2;deleted_last_bin=9"})
   @Tag("full")
   void keepsTheRecordsAfterALateDeleteWhoeverProvidesAWitness(String counter) throws Exception {
-    edit = script -> script.replace("> 10))", "> 0))");
+    edit = script -> script.replace("<= 10))", "<= 1))");
     Process watch = start("watch");
     try {
       awaitWitness(true);
-      nodes.getFirst().awaitRounds(2);
+      nodes.getFirst().awaitRounds(3);
       nodes.getFirst().set(counter);
       awaitWitness(false);
       nodes.forEach(node -> node.set("cluster_key=A1"));
@@ -398,6 +397,8 @@ class SurplusScriptTest {
     } finally {
       stop(watch);
     }
+    nodes.forEach(node -> node.set("cluster_key=A0"));
+    write("etc/aerospike.conf", conf("file %1$s/shadow.dat %1$s/test.dat"));
     run("record");
     writeRestartWitness("demo-0-1");
     nodes.forEach(node -> node.set(WITHOUT_POD));
@@ -407,9 +408,37 @@ class SurplusScriptTest {
   }
 
   @Test
+  void noteOfLateDeletesStaysUntilTheOthersHaveDroppedTheServer() throws Exception {
+    write(WITNESS, "demo-0-1 A0 late-deletes\n");
+    edit = script -> script.replace("SECONDS - since < 60", "0");
+
+    assertThat(decide()).isEqualTo("keeps");
+    assertThat(storedWitness()).contains("late-deletes");
+
+    nodes.forEach(node -> node.set(WITHOUT_POD));
+
+    assertThat(decide()).isEqualTo("keeps");
+    assertThat(storedWitness()).isEmpty();
+  }
+
+  @Test
+  @Tag("full")
+  void watchWritesTheFilesToDiskOnceTheClusterIsStable() throws Exception {
+    nodes.getFirst().set("min-cluster-size=1");
+    edit = script -> "sync() { echo \"$1\"; }\n" + script;
+    Process watch = start("watch");
+    try {
+      assertThat(watch.inputReader(ISO_8859_1).lines().limit(2).toList())
+          .containsExactly(directory + "/test.dat", directory + "/shadow.dat");
+    } finally {
+      stop(watch);
+    }
+  }
+
+  @Test
   @Tag("full")
   void deletesThatTimeOutAsTheServerIsCutOffLeaveItsWitness() throws Exception {
-    edit = script -> script.replace("> 10))", "> 2))");
+    edit = script -> script.replace("<= 10))", "<= 2))");
     Process watch = start("watch");
     try {
       awaitWitness(true);
@@ -559,10 +588,20 @@ class SurplusScriptTest {
     leave();
     write("etc/aerospike.conf", conf("file %1$s/test.dat %1$s/shadow.dat\nfile %1$s/added.dat"));
     if (exists) {
-      write("added.dat", DATA);
+      write("added.dat", data("test", "90"));
     }
 
     assertThat(decide()).isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"90", "1A0", "A00"})
+  void witnessOfTheOperatorDoesNotCoverAFileOfAnotherCluster(String key) throws Exception {
+    writeRestartWitness("demo-0-1");
+    nodes.forEach(node -> node.set(WITHOUT_POD));
+    write("test.dat", data("test", key));
+
+    assertThat(decide()).isEqualTo("keeps");
   }
 
   @Test
@@ -614,7 +653,7 @@ class SurplusScriptTest {
       device.setLength((UNREAD_BLOCK + 1) * BLOCK_SIZE);
       for (int block : USED_BLOCKS) {
         device.seek(block * BLOCK_SIZE);
-        device.writeBytes(block == 0 ? "magic-versio" + namespace : "record");
+        device.writeBytes(block == 0 ? data(namespace, "A0") : "record");
       }
     }
     write("etc/aerospike.conf", conf("device %1$s/test.raw"));
@@ -680,7 +719,7 @@ class SurplusScriptTest {
 
   private String decide() throws Exception {
     int code = run("decide");
-    String data = Files.readString(directory.resolve("test.dat"));
+    String data = Files.readString(directory.resolve("test.dat"), ISO_8859_1);
     if (data.isEmpty()) {
       return "empty";
     }
@@ -725,6 +764,10 @@ class SurplusScriptTest {
   }
 
   private void write(String name, String text) throws IOException {
-    Files.writeString(directory.resolve(name), text);
+    Files.writeString(directory.resolve(name), text, ISO_8859_1);
+  }
+
+  private static String data(String namespace, String key) {
+    return new String(DataFiles.header(namespace, key), ISO_8859_1);
   }
 }

@@ -3,14 +3,10 @@ package io.acko.domain.disruption.facts;
 import io.acko.domain.aerospike.info.CommitLevel;
 import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.disruption.records.FormedCluster;
-import io.acko.domain.disruption.records.PodStorage;
 import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.RestartWitness;
 import io.acko.domain.observation.StartupFiles;
-import io.acko.domain.spec.Storage;
-import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.status.Disruption;
 import io.acko.domain.status.DisruptionType;
 import java.util.Collection;
@@ -30,30 +26,9 @@ public final class RestartWitnesses {
         .observed()
         .configMapEntry(rack, StartupFiles.RESTART_WITNESS)
         .flatMap(RestartWitness::parse)
-        .filter(stored -> keepsItsFiles(facts, rack, stored))
         .filter(
             stored ->
                 restart(facts, rack).filter(entry -> lasts(facts, entry, stored)).isPresent());
-  }
-
-  /** An edit can name other files between the deletion of the pod and the start of its server. */
-  private static boolean keepsItsFiles(SafetyContext facts, int rack, RestartWitness witness) {
-    ObservedCluster observed = facts.observed();
-    Storage volumes = facts.spec().storageOf(observed.resource().rack(rack));
-    List<NamespaceStorage> published = NamespaceStorage.inConfigMap(observed, rack, volumes);
-    PodStorage storage = new PodStorage(observed, witness.pod());
-    return witness.factors().keySet().stream()
-        .allMatch(name -> hasAllFiles(published, storage.desired(), name));
-  }
-
-  private static boolean hasAllFiles(
-      List<NamespaceStorage> present, List<NamespaceStorage> next, String namespace) {
-    return NamespaceStorage.named(present, namespace)
-        .flatMap(
-            now ->
-                NamespaceStorage.named(next, namespace)
-                    .filter(then -> now.files().containsAll(then.files())))
-        .isPresent();
   }
 
   private static boolean lasts(SafetyContext facts, Disruption restart, RestartWitness witness) {
@@ -105,15 +80,11 @@ public final class RestartWitnesses {
             .filter(node -> !node.getKey().equals(pod))
             .flatMap(node -> member(facts, node.getKey(), node.getValue()).stream())
             .toList();
-    PodStorage storage = new PodStorage(facts.observed(), pod);
     RunningConfig own = Objects.requireNonNull(nodes.get(pod)).service().config();
     SortedMap<String, Integer> factors = new TreeMap<>();
     for (String name : SurplusNamespaces.allowed(facts)) {
-      // The pod must not stop with an acknowledged write that has not reached its replica yet. And
-      // a
-      // file that its server does not use can hold records that no running server has seen.
-      if (CommitLevel.is(own, name, CommitLevel.ALL)
-          && hasAllFiles(storage.running().orElse(List.of()), storage.desired(), name)) {
+      // The pod must not stop with an acknowledged write that has not reached its replica yet.
+      if (CommitLevel.is(own, name, CommitLevel.ALL)) {
         factorInEffect(nodes.values(), name).ifPresent(factor -> factors.put(name, factor));
       }
     }

@@ -14,6 +14,8 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.status.DisruptionState;
+import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Refill;
 import java.util.ArrayList;
@@ -127,14 +129,28 @@ public final class RefillPolicy implements ReconcilePolicy {
     }
     return Optional.of(
         String.join(
-            " ",
-            ObservedRefill.REFILL,
-            key.orElseThrow(),
-            String.valueOf(ignoresMigrations),
-            String.join(",", namespaces),
-            members.stream()
-                .map(server -> server.host() + ":" + server.port())
-                .collect(Collectors.joining(" "))));
+                " ",
+                ObservedRefill.REFILL,
+                key.orElseThrow(),
+                String.valueOf(ignoresMigrations),
+                String.join(",", namespaces),
+                members.stream()
+                    .map(server -> server.host() + ":" + server.port())
+                    .collect(Collectors.joining(" ")))
+            + leftCluster(observed.storedState().disruption(), refill));
+  }
+
+  /**
+   * Returns a second line with the key of the cluster that the pod has left. The pod empties only
+   * files whose header names that cluster. A repair has no such line, because the user has asked
+   * for it, and the header may be damaged.
+   */
+  private static String leftCluster(DisruptionState state, Refill refill) {
+    boolean isRepair =
+        state.journal().entries().stream()
+            .filter(entry -> entry.pods().containsValue(refill.previous()))
+            .anyMatch(entry -> entry.type() instanceof DisruptionType.Repair);
+    return isRepair ? "" : "\n" + state.lastStable().map(one -> one.clusterKey()).orElse("0");
   }
 
   /**

@@ -219,35 +219,6 @@ class SurplusFilesTest {
   }
 
   @Test
-  void noWitnessForAFileThatTheServerDoesNotUse() {
-    record(new DisruptionType.Restart(RestartReason.IMAGE_CHANGED), TestCluster.KEY);
-    assertThat(witness()).isPresent();
-
-    cluster.withUnappliedSpec(withRenamedFile());
-
-    assertThat(witness()).isEmpty();
-  }
-
-  @Test
-  void editOfTheFilesWithdrawsTheWitness() {
-    restartFirstPod();
-    assertThat(RestartWitnesses.stillValid(cluster.safety(), 0)).isPresent();
-
-    cluster.withUnappliedSpec(withRenamedFile());
-
-    assertThat(RestartWitnesses.stillValid(cluster.safety(), 0)).isEmpty();
-  }
-
-  private ClusterSpec withRenamedFile() {
-    String edit =
-        """
-        {aerospikeConfig: {namespaces: [{name: test, replication-factor: 2, storage-engine:
-          {type: device, file: /opt/aerospike/data/other.dat, filesize: 2G}}]}}
-        """;
-    return ClusterSpec.read(cluster.spec().document().overlaidBy(Doc.of(edit)));
-  }
-
-  @Test
   void noWitnessForARepairOrAChangedCluster() {
     record(new DisruptionType.Repair(RestartReason.IMAGE_CHANGED), TestCluster.KEY);
     assertThat(witness()).isEmpty();

@@ -67,7 +67,7 @@ class RefillPolicyTest {
     assertThat(commands())
         .singleElement()
         .asString()
-        .matches("refill B0B false test \\S+:3000 \\S+:3000");
+        .matches("refill B0B false test \\S+:3000 \\S+:3000\n" + TestCluster.KEY);
     assertThat(cluster.operatorState().disruption().lostNodes()).containsOnlyKeys(POD);
     assertThat(abandoned()).isEmpty();
   }

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  *
  * @param holders returns the running servers that the operator's start script has started
  */
-record DataFileLocks(ObjectStore store, Supplier<Stream<Server>> holders) implements FileLocks {
+record DataFileLocks(ObjectStore store, Supplier<Stream<Server>> holders, HeaderKeys headers)
+    implements FileLocks {
 
   /** Returns the first data file or shadow file of a starting server that is locked. */
   Optional<String> conflict(ServerStartParameters start) {
@@ -36,6 +37,11 @@ record DataFileLocks(ObjectStore store, Supplier<Stream<Server>> holders) implem
         .filter(holder -> holder.mounts().volume(path).equals(mounts.volume(path)))
         .flatMap(DataFileLocks::files)
         .anyMatch(path::equals);
+  }
+
+  @Override
+  public boolean isOfAnotherCluster(StoredObject pod, String path, String key) {
+    return headers.isOfAnotherCluster(new ServerPodSpec(store, pod).mounts(), path, key);
   }
 
   @Override

@@ -87,6 +87,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   /** The data files that have the marker of an unfinished fill, as named by {@link #fileId}. */
   private final Set<String> partlyFilledFiles = new TreeSet<>();
 
+  private final HeaderKeys headers;
   private final SurplusGate surplus;
 
   /** The decision about surplus records in the present run of a start script, by pod UID. */
@@ -116,7 +117,8 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     this.store = store;
     this.random = engine.seed().stream("fabric");
     this.mesh = new Mesh(settings, engine.seed().stream("mesh"));
-    this.surplus = new SurplusGate(mesh);
+    this.headers = new HeaderKeys(mesh);
+    this.surplus = new SurplusGate(mesh, headers);
     this.files = new ProjectedFiles(engine);
     store.listen(files);
     store.listen(this);
@@ -130,7 +132,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   private DataFileLocks locks() {
     return new DataFileLocks(
-        store, () -> agentPods.stream().map(AgentPod::server).filter(Server::isRunning));
+        store, () -> agentPods.stream().map(AgentPod::server).filter(Server::isRunning), headers);
   }
 
   /** Selects the servers that accept connections but never respond. */

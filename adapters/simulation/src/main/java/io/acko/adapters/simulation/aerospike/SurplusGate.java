@@ -38,6 +38,7 @@ import java.util.stream.Stream;
  */
 final class SurplusGate implements MeshListener {
   private final Mesh mesh;
+  private final HeaderKeys headers;
 
   /** The running servers whose pods have the script. */
   private final List<Server> watched = new ArrayList<>();
@@ -69,10 +70,10 @@ final class SurplusGate implements MeshListener {
     }
   }
 
-  private record Witness(List<Member> others, long factor) {}
+  private record Witness(String key, List<Member> others, long factor) {}
 
   /** What a server has written to its volume. */
-  private record WitnessFile(Member own, Witness witness, List<String> paths) {}
+  private record WitnessFile(Member own, Witness witness) {}
 
   private enum Proof {
     GIVEN,
@@ -81,8 +82,9 @@ final class SurplusGate implements MeshListener {
     IMPOSSIBLE
   }
 
-  SurplusGate(Mesh mesh) {
+  SurplusGate(Mesh mesh, HeaderKeys headers) {
     this.mesh = mesh;
+    this.headers = headers;
     mesh.listen(this);
   }
 
@@ -137,8 +139,9 @@ final class SurplusGate implements MeshListener {
     }
   }
 
-  /** Brings the witnesses of a server up to date. */
+  /** Brings the headers and witnesses of a server up to date. */
   void update(Server server) {
+    headers.update(server);
     if (!watched.contains(server) || !server.isRunning()) {
       return;
     }
@@ -172,7 +175,8 @@ final class SurplusGate implements MeshListener {
             members.stream().filter(one -> !one.equals(server)).map(Member::of).toList();
         witnesses.put(
             file,
-            new WitnessFile(Member.of(server), new Witness(others, factor), paths(namespace)));
+            new WitnessFile(
+                Member.of(server), new Witness(server.clusterView().key(), others, factor)));
       }
     }
   }
@@ -205,7 +209,7 @@ final class SurplusGate implements MeshListener {
     List<Member> others = witness.others().stream().flatMap(this::resolve).toList();
     return Optional.ofNullable(witness.factors().get(namespace))
         .filter(_ -> others.size() == witness.others().size())
-        .map(factor -> new Witness(others, factor));
+        .map(factor -> new Witness(witness.clusterKey(), others, factor));
   }
 
   private Stream<Member> resolve(RestartWitness.Member member) {
@@ -286,14 +290,20 @@ final class SurplusGate implements MeshListener {
     private Optional<Witness> select(
         String file, String namespace, List<String> used, boolean areAllWatched) {
       return Optional.ofNullable(witnesses.get(file))
-          .filter(own -> own.paths().containsAll(used))
           .map(WitnessFile::witness)
+          .filter(own -> covers(own, used))
           .filter(own -> areAllWatched && examine(own, namespace) != Proof.IMPOSSIBLE)
           .or(
               () ->
                   ofOperator
                       .filter(offered -> !offered.clusterKey().equals(spentKeys.get(file)))
-                      .flatMap(offered -> resolve(offered, namespace)));
+                      .flatMap(offered -> resolve(offered, namespace))
+                      .filter(offered -> covers(offered, used)));
+    }
+
+    private boolean covers(Witness witness, List<String> used) {
+      return used.stream()
+          .noneMatch(path -> headers.isOfAnotherCluster(mounts, path, witness.key()));
     }
 
     private boolean keepsWaiting(Proof proof, Witness witness) {

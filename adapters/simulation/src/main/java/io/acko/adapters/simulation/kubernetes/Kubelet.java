@@ -196,12 +196,19 @@ final class Kubelet implements StoreChange.Listener {
     return refusedErasure.contains(pod.uid().text());
   }
 
-  /** Returns why an authorized refill keeps the storage; empty if no file is locked. */
-  private Optional<String> lockedAgainstRefill(StoredObject pod, RefillContainer container) {
-    return container.authorizedPaths().stream()
-        .filter(path -> locks.filter(all -> all.isLocked(pod, path)).isPresent())
-        .findFirst()
-        .map(path -> "another server uses the data file " + path);
+  /** Returns why an authorized refill keeps the storage; empty if every file may be emptied. */
+  private Optional<String> refusalOfRefill(StoredObject pod, RefillContainer container) {
+    Optional<String> key = container.leftKey();
+    for (String path : container.authorizedPaths()) {
+      if (locks.filter(all -> all.isLocked(pod, path)).isPresent()) {
+        return Optional.of("another server uses the data file " + path);
+      }
+      if (key.isPresent()
+          && locks.filter(all -> all.isOfAnotherCluster(pod, path, key.get())).isPresent()) {
+        return Optional.of("the last server did not use " + path);
+      }
+    }
+    return Optional.empty();
   }
 
   /**
@@ -221,7 +228,7 @@ final class Kubelet implements StoreChange.Listener {
         .map(
             report ->
                 report.equals(ObservedRefill.EMPTIED)
-                    ? lockedAgainstRefill(pod.get(), container.get()).orElse(report)
+                    ? refusalOfRefill(pod.get(), container.get()).orElse(report)
                     : report)
         .ifPresentOrElse(
             report -> {

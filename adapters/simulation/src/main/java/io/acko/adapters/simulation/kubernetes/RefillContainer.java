@@ -45,6 +45,11 @@ public record RefillContainer(String command, List<String> places) {
   }
 
   List<String> words() {
-    return List.of(command.split(" ", -1));
+    return List.of(command.lines().findFirst().orElse("").split(" ", -1));
+  }
+
+  /** Returns the cluster key that each header must have, if the command has one. */
+  Optional<String> leftKey() {
+    return command.lines().skip(1).findFirst();
   }
 }

@@ -38,9 +38,10 @@ class SurplusFaultsTest {
   private final WhiteBoxCluster cluster = new WhiteBoxCluster(/* seed= */ 5, MeshSettings.slow());
   private int deaths;
 
-  @Test
-  void correctingTheFileNameOfARecreatedClusterBringsItsRecordsBack() {
-    cluster.spec().retainPvcs(true).storageEngine(fileNamed("real.dat"));
+  @ParameterizedTest(name = "Refill: {0}")
+  @ValueSource(booleans = {false, true})
+  void correctingTheFileNameOfARecreatedClusterBringsItsRecordsBack(boolean refill) {
+    cluster.spec().refill(refill).retainPvcs(true).storageEngine(fileNamed("real.dat"));
     start();
     List<Integer> acknowledged = write(0, "new");
     cluster.advance(FLUSHED);

@@ -1,0 +1,25 @@
+package io.acko.domain.manifest;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+
+/** Builds the beginning of a data file or device, with the fields that the scripts read. */
+final class DataFiles {
+  private static final int NAMESPACE_OFFSET = 12;
+  private static final int LAST_VERSION_OFFSET = 4096 + 4095 * 16;
+  private static final long MASTER_FLAG = 1L << 61;
+
+  private DataFiles() {}
+
+  /** Returns the header that a server leaves in the cluster with this hexadecimal key. */
+  static byte[] header(String namespace, String key) {
+    return ByteBuffer.allocate(LAST_VERSION_OFFSET + 16)
+        .order(ByteOrder.nativeOrder())
+        .put("magic".getBytes(ISO_8859_1))
+        .put(NAMESPACE_OFFSET, namespace.getBytes(ISO_8859_1))
+        .putLong(LAST_VERSION_OFFSET, MASTER_FLAG | Long.parseLong(key, 16))
+        .array();
+  }
+}
