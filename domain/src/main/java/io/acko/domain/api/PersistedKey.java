@@ -564,7 +564,15 @@ public enum PersistedKey {
       "a rack's ConfigMap",
       Writer.OPERATOR,
       "Replaces the min-cluster-size of aerospike.conf at each start of a server, also in a"
-          + " restarted container."),
+          + " restarted container. Without this key, a server starts only if it reaches another"
+          + " server, or finds all of them stopped."),
+  LOST_PODS(
+      Kind.CONFIG_MAP_KEY,
+      "lost-pods",
+      "a rack's ConfigMap",
+      Writer.OPERATOR,
+      "The pods on unreachable Kubernetes nodes. Without min-cluster-size, a starting server"
+          + " counts them as stopped unless they answer it."),
   REFILL_DUE(
       Kind.CONFIG_MAP_KEY,
       "refill-due",

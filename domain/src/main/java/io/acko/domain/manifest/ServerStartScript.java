@@ -13,9 +13,10 @@ import java.util.Map;
 
 /**
  * The command of the server container. It raises the limit of open files, waits for the members if
- * the pod lacks current records, runs the {@link SurplusScript}, and updates the configuration
- * file. It then locks the data files, runs the server and the {@link MigrationAgent}, and writes
- * the cause of a server failure to the termination message. {@link PodProblem} parses that message.
+ * the pod lacks current records or a minimum cluster size, runs the {@link SurplusScript}, and
+ * updates the configuration file. It then locks the data files, runs the server and the {@link
+ * MigrationAgent}, and writes the cause of a server failure to the termination message. {@link
+ * PodProblem} parses that message.
  */
 final class ServerStartScript {
   /**

@@ -63,8 +63,17 @@ public final class StartupFiles {
    * at least {@link #REQUIRED_MEMBERS} + 1, because its own server adds to the cluster size without
    * being one of those members. A member that starts without its data adds 1 too, until it has
    * received its records.
+   *
+   * <p>Without this entry, a server starts only if it reaches another of its mesh seeds, or finds
+   * all of them stopped. It would otherwise serve a cluster of its own beside the real one.
    */
   public static final String MIN_CLUSTER_SIZE = PersistedKey.MIN_CLUSTER_SIZE.key();
+
+  /**
+   * One line per pod that a starting server counts as stopped, although that pod does not refuse
+   * connections: its name. Present only without {@link #MIN_CLUSTER_SIZE}.
+   */
+  public static final String LOST_PODS = PersistedKey.LOST_PODS.key();
 
   /**
    * Present while a refill is due, which is a restart in which the pod returns with empty storage.

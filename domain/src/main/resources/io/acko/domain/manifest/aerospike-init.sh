@@ -38,7 +38,7 @@ done
 # A pod that is not listed as a member lacks the current records. Its server must neither form a
 # cluster of its own, nor make up min-cluster-size in place of a member that has them.
 # The server's start script repeats this wait at each start. It runs this script with an argument,
-# which then only waits: "outdated" if the pod is not listed, and "emptied" if it lacks a data file.
+# which then only waits: "emptied" if the pod lacks a data file, and otherwise "outdated".
 mode=${1:-}
 reaches_cluster() {
   local members member is_listed='' others=()
@@ -67,6 +67,55 @@ reaches_cluster() {
 until reaches_cluster; do
   echo "aerospike-init: $reached of $required required members answer on their heartbeat port;" \
     "see the status of the AerospikeCluster, and check DNS and the network policies"
+  sleep 2
+  SECONDS=0
+done
+
+# Without a minimum, a server that finds no other server forms a cluster of its own. So it starts
+# only if another server answers, or if none runs. Sets $obstacle otherwise.
+# peer_state HOST PORT: opening a UDP socket resolves the name, and sends nothing.
+peer_state() {
+  # shellcheck disable=SC2016 # as arguments, the names cannot be taken for commands
+  case $(LC_ALL=C timeout 3 bash -c ': <>"$0" && echo resolved && : <>"$1" && echo connected' \
+    "/dev/udp/$1/$2" "/dev/tcp/$1/$2" 2>&1) in
+    *connected) echo running ;;
+    *'Connection refused'*) echo stopped ;;
+    resolved*) echo silent ;;
+    *) echo unresolved ;;
+  esac
+}
+may_start() {
+  local key host port self='' peers=() states silent
+  [ ! -s /configmap/__MINIMUM_KEY__ ] || return 0
+  while read -r key host port _; do
+    [[ $key == mesh-seed-address-port ]] || continue
+    if [[ ${host%%.*} == "${POD_NAME:-}" ]]; then self=$host; else peers+=("$host/$port"); fi
+  done <<< "$(cat /configmap/aerospike.conf 2>/dev/null || true)"
+  ((${#peers[@]} > 0)) || return 0
+  # The seeds omit some pods if there are more than eight.
+  host=${peers[0]%/*} port=${peers[0]#*/}
+  self=${self:-${POD_NAME:-}.${host#*.}}
+  states=$(
+    for host in "${peers[@]}"; do echo "${host%%[./]*} $(peer_state "${host%/*}" "${host#*/}")" & done
+    if [[ $(peer_state "$self" "$port") == unresolved ]]; then echo 'no DNS'; fi
+    wait
+  )
+  if [[ $states == *' running'* ]]; then return 0; fi
+  # A pod that does not exist has no name. That proves nothing unless this pod's own name resolves.
+  obstacle="DNS does not resolve $self"
+  [[ $states != *'no DNS'* ]] || return 1
+  silent=''
+  while read -r host key; do
+    if [[ $key == silent ]] && ! grep -qsxF "$host" /configmap/__LOST_PODS_KEY__; then silent+=" $host"; fi
+  done <<< "$states"
+  obstacle="these pods neither accept nor refuse connections:$silent"
+  [ -z "$silent" ] || return 1
+  # One lost DNS packet looks like an absent pod, so a second reading must agree.
+  [ "${1:-}" = again ] || { sleep 1 && may_start again; }
+}
+until may_start; do
+  echo "aerospike-init: no other server answers on its heartbeat port, and $obstacle;" \
+    "check DNS and the network policies"
   sleep 2
   SECONDS=0
 done

@@ -11,7 +11,9 @@ import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.state.storage.EarlierConfigurations;
 import io.acko.domain.state.storage.EarlierConfigurations.Entry;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -275,6 +277,52 @@ class InitContainerScriptTest {
 
       Files.writeString(members, ("127.0.0.1/" + heartbeat.getLocalPort() + "\n").repeat(2));
       assertThat(filledIn("enough", pod)).isEqualTo("enough\n");
+    }
+  }
+
+  /** The pod is named 127, so its own name is a loopback address or a name that is malformed. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # case                     | own name  | peers          | entry              | obstacle
+          a peer runs                | 127..none | absent running |                    |
+          all peers are down         | 127.0.0.1 | absent stopped |                    |
+          only pod                   | 127..none | ''             |                    |
+          no DNS                     | 127..none | absent absent  |                    | DNS does not resolve 127..none
+          no DNS, but a minimum      | 127..none | absent absent  | min-cluster-size=1 |
+          no DNS, and a lost peer    | 127..none | absent         | lost-pods=demo-0-2 | DNS does not resolve
+          a peer may run             | 127.0.0.1 | stopped silent | lost-pods=demo-0-2 | refuse connections: localhost;
+          that peer's machine failed | 127.0.0.1 | stopped silent | lost-pods=localhost |
+          """)
+  void serverStartsOnlyIfItReachesAPeerOrNoneRuns(
+      String name, String self, String peers, String entry, String obstacle)
+      throws IOException, InterruptedException {
+    // With this file, the script ends instead of waiting.
+    Files.writeString(directory.resolve("boot_id"), "1");
+    if (entry != null) {
+      String[] parts = entry.split("=", 2);
+      Files.writeString(directory.resolve("in-" + parts[0]), parts[1] + "\n");
+    }
+    InetAddress loopback = InetAddress.getLoopbackAddress();
+    // Linux drops the connections that exceed the backlog by more than one.
+    try (ServerSocket running = new ServerSocket(0, 50, loopback);
+        ServerSocket silent = new ServerSocket(0, 1, loopback);
+        var _ = new Socket(loopback, silent.getLocalPort());
+        var _ = new Socket(loopback, silent.getLocalPort())) {
+      String seed = "\t\tmesh-seed-address-port ";
+      String conf =
+          (seed + self + " 1\n")
+              + peers
+                  .replace(" ", "")
+                  .replace("absent", seed + "demo-0-2..none 1\n")
+                  .replace("stopped", seed + "localhost 1\n")
+                  .replace("running", seed + "localhost " + running.getLocalPort() + "\n")
+                  .replace("silent", seed + "localhost " + silent.getLocalPort() + "\n");
+
+      assertThat(filledIn(conf, Map.of("POD_NAME", "127")))
+          .contains(obstacle == null ? conf : obstacle);
     }
   }
 

@@ -238,6 +238,25 @@ class ServerStartScriptTest {
     assertThat(start("exit 5").waitFor()).isEqualTo(9);
   }
 
+  @Test
+  void serverWithoutAMinimumLooksForItsPeersAtEveryStart() throws Exception {
+    // These names are malformed, so they fail without a request to a name server.
+    String seeds = "mesh-seed-address-port demo-0-0..none 1\n";
+    Path conf = Files.writeString(directory.resolve("aerospike.conf"), seeds);
+    Files.writeString(directory.resolve("current.conf"), seeds);
+    assertThat(start("exit 5").waitFor()).as("without DNS").isEqualTo(9);
+
+    try (ServerSocket heartbeat = new ServerSocket(0)) {
+      Files.writeString(
+          conf, seeds + "mesh-seed-address-port 127.0.0.1 " + heartbeat.getLocalPort() + "\n");
+      assertThat(start("exit 5").waitFor()).as("with a peer").isEqualTo(5);
+    }
+
+    Files.writeString(conf, seeds);
+    Files.writeString(directory.resolve(StartupFiles.MIN_CLUSTER_SIZE), "1");
+    assertThat(start("exit 5").waitFor()).as("with a value in the spec").isEqualTo(5);
+  }
+
   /** {@code StartScriptCasesTest} in the simulation has the cases for each kind of storage. */
   @Test
   void memberWithoutItsDataFileReportsThatAndStartsOnlyAfterTheOthers() throws Exception {

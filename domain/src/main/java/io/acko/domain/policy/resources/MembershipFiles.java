@@ -8,6 +8,7 @@ import io.acko.domain.disruption.records.NamespaceRecords;
 import io.acko.domain.disruption.records.StoreState;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
@@ -15,6 +16,7 @@ import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.ReplicatedStorage;
 import io.acko.domain.status.DisruptionState;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -30,7 +32,8 @@ final class MembershipFiles {
           StartupFiles.MIN_CLUSTER_SIZE,
           StartupFiles.MEMBERS,
           StartupFiles.REQUIRED_MEMBERS,
-          StartupFiles.MEMBERS_HAVE_DATA);
+          StartupFiles.MEMBERS_HAVE_DATA,
+          StartupFiles.LOST_PODS);
 
   private final ReconcileContext context;
   private final MinClusterSize minimum;
@@ -53,8 +56,9 @@ final class MembershipFiles {
     if (minimum.required().isEmpty()) {
       boolean isDefault =
           minimum.equals(MinClusterSize.NONE)
-              && ServerConfig.minClusterSize(context.spec()).isEmpty();
-      return withoutRequirement(rack).overlaidBy(isDefault ? JsonObject.EMPTY : size);
+              && ServerConfig.minClusterSize(context.spec()).isEmpty()
+              && !requestsNoMinimum();
+      return withoutRequirement(rack).overlaidBy(isDefault ? lostPods() : size);
     }
     RequiredMembers required = minimum.required().get();
     // A pod that misses a file waits for all other members. Two pods that have both lost a
@@ -71,6 +75,27 @@ final class MembershipFiles {
     return hasHistory() && isOnlyPod(required)
         ? entries.without(StartupFiles.REQUIRED_MEMBERS)
         : entries;
+  }
+
+  /** Returns whether the user asks for the value 1, even in a spec that cannot be applied. */
+  private boolean requestsNoMinimum() {
+    return ServerConfig.minClusterSize(context.observed().resource().requestedSpec())
+        .equals(Optional.of(1));
+  }
+
+  /**
+   * A failed machine refuses no connections, so a starting server cannot tell it from a fault of
+   * its own network. The pod therefore learns which machines Kubernetes has lost too.
+   */
+  private JsonObject lostPods() {
+    ObservedCluster observed = context.observed();
+    String names =
+        observed.pods().stream()
+            .filter(
+                pod -> observed.isOnLostNode(pod) && observed.node(pod.name()).known().isEmpty())
+            .map(pod -> pod.name() + "\n")
+            .collect(Collectors.joining());
+    return names.isEmpty() ? JsonObject.EMPTY : JsonObject.of(StartupFiles.LOST_PODS, names);
   }
 
   /** Returns whether one pod has the records, and no other pod exists or will be added. */

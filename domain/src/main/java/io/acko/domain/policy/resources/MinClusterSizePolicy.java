@@ -90,6 +90,13 @@ public final class MinClusterSizePolicy {
         data = data.without(key);
       }
       data = data.overlaidBy(entries);
+    } else {
+      data =
+          data.without(StartupFiles.LOST_PODS)
+              .overlaidBy(
+                  JsonObject.build()
+                      .putText(StartupFiles.LOST_PODS, entries.text(StartupFiles.LOST_PODS))
+                      .build());
     }
     EarlierConfigurationFiles earlier =
         new EarlierConfigurationFiles(context, context.resource().rack(rack));

@@ -128,16 +128,22 @@ public final class PendingPods {
     for (ObservedPod pod : observed.pods()) {
       // A failed Kubernetes node is reported first, because it makes the messages of the kubelet
       // and the scheduler outdated.
-      NodeOutage.of(observed, pod)
-          .map(outage -> outage.problem(observed, hasCopiesElsewhere.test(pod.name())))
-          .or(
-              () ->
-                  unreadNode(pod)
-                      .map(text -> problem(Reason.KUBERNETES_NODE_DOWN, pod.name(), text)))
-          .or(() -> closesConnections(pod))
-          .or(() -> hung(pod))
-          .or(() -> failureOrWait(pod, now))
-          .ifPresent(all::add);
+      Optional<Problem> first =
+          NodeOutage.of(observed, pod)
+              .map(outage -> outage.problem(observed, hasCopiesElsewhere.test(pod.name())))
+              .or(
+                  () ->
+                      unreadNode(pod)
+                          .map(text -> problem(Reason.KUBERNETES_NODE_DOWN, pod.name(), text)))
+              .or(() -> closesConnections(pod))
+              .or(() -> hung(pod))
+              .or(() -> failureOrWait(pod, now));
+      first.ifPresent(all::add);
+      // A pod shows the end of its last server until it is ready, which must not hide the wait.
+      boolean runsAgain = pod.problem().isPresent() && !pod.isFailing();
+      if ((first.isEmpty() || runsAgain) && !mustReachMember(pod)) {
+        PeerWait.problem(observed, pod, now).ifPresent(all::add);
+      }
     }
     for (RackStatefulSet set : topology.statefulSets()) {
       nextToCreate(set).flatMap(name -> notCreated(set, name)).ifPresent(all::add);
@@ -608,20 +614,23 @@ public final class PendingPods {
    * first reach one or more of them.
    */
   private String waitForMembers(ObservedPod pod) {
-    boolean mustReachMember =
-        observed
-            .configMapEntry(pod.rack(), StartupFiles.MEMBERS)
-            .filter(members -> !members.contains(pod.name() + "."))
-            .isPresent();
+    if (!mustReachMember(pod)) {
+      return PeerWait.applies(observed, pod) ? ", and " + PeerWait.CONDITION : "";
+    }
     String required =
         observed
             .configMapEntry(pod.rack(), StartupFiles.REQUIRED_MEMBERS)
             .filter(count -> count.matches("[2-9]"))
             .map(count -> count + " members")
             .orElse("a member");
-    return mustReachMember
-        ? ", and must reach the heartbeat port of " + required + " to start"
-        : "";
+    return ", and must reach the heartbeat port of " + required + " to start";
+  }
+
+  private boolean mustReachMember(ObservedPod pod) {
+    return observed
+        .configMapEntry(pod.rack(), StartupFiles.MEMBERS)
+        .filter(members -> !members.contains(pod.name() + "."))
+        .isPresent();
   }
 
   /**
