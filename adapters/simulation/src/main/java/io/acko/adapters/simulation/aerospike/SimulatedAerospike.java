@@ -48,6 +48,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /** Runs a simulated Aerospike server in each pod of the simulated Kubernetes cluster. */
 public final class SimulatedAerospike implements StoreChange.Listener {
@@ -63,6 +64,8 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   private static final Duration INIT_CONTAINER_TIMEOUT = Duration.ofSeconds(4);
   private static final Duration MEMBER_POLL_INTERVAL = Duration.ofSeconds(2);
+
+  private static final Pattern SEED = Pattern.compile("\\smesh-seed-address-port ([^. ]+)");
 
   private static final Duration SURPLUS_POLL_INTERVAL = Duration.ofSeconds(1);
 
@@ -199,10 +202,43 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   /**
    * Returns whether the init container lets a pod start. The ConfigMap can list the members, which
    * are the pods that hold records. A pod that is not listed must first reach enough of them.
+   * Without a minimum, every pod also looks for its peers.
    */
   public boolean reachesCluster(StoredObject pod) {
     JsonObject configMap = PodFiles.of(store, pod);
-    return isMember(pod, configMap) || reachesMembers(pod, configMap);
+    return (isMember(pod, configMap) || reachesMembers(pod, configMap))
+        && hasFoundPeers(pod, PodFiles.inConfigMap(store, pod));
+  }
+
+  /** Returns false while a server without a minimum could form a cluster beside the real one. */
+  private boolean hasFoundPeers(StoredObject pod, JsonObject configMap) {
+    if (configMap.has(StartupFiles.MIN_CLUSTER_SIZE)
+        || !configMap.has(StartupFiles.KUBERNETES_NAMESPACE)) {
+      return true;
+    }
+    List<ObjectKey> peers =
+        SEED.matcher(configMap.text("aerospike.conf").orElse(""))
+            .results()
+            .map(seed -> pod.key().sibling(Kinds.POD, seed.group(1)))
+            .filter(peer -> !peer.equals(pod.key()))
+            .toList();
+    List<String> lost = configMap.text(StartupFiles.LOST_PODS).orElse("").lines().toList();
+    boolean reachesOne =
+        peers.stream()
+            .flatMap(peer -> server(peer).stream())
+            .anyMatch(server -> server.isOpen() && !server.isCutOff());
+    boolean noneRuns =
+        peers.stream().allMatch(peer -> lost.contains(peer.name()) || !isSilent(peer));
+    return peers.isEmpty() || (mesh.resolvesNames() && (reachesOne || noneRuns));
+  }
+
+  /** Returns whether the pod has an address at which connections time out. */
+  private boolean isSilent(ObjectKey pod) {
+    return server(pod).filter(server -> server.isRunning() && server.isCutOff()).isPresent()
+        || store
+            .get(pod)
+            .filter(found -> found.pod().nodeUnreachable() && !found.pod().address().isEmpty())
+            .isPresent();
   }
 
   private static boolean isMember(StoredObject pod, JsonObject configMap) {
@@ -384,7 +420,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   /**
    * Starts the server. If the pod lacks its data or is not a member, it first waits for enough
-   * members.
+   * members. Without a minimum, it looks for its peers.
    */
   private void runStartScript(StoredObject pod) {
     String uid = pod.uid().text();
@@ -397,7 +433,10 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         isMember(pod, configMap)
             ? configMap.has(StartupFiles.REQUIRED_MEMBERS) && lacksData
             : hasStartScript(pod);
-    boolean hasWaited = decisions.containsKey(uid) || !waits || reachesMembers(pod, configMap);
+    boolean hasWaited =
+        decisions.containsKey(uid)
+            || ((!waits || reachesMembers(pod, configMap))
+                && (!hasStartScript(pod) || hasFoundPeers(pod, configMap)));
     if (hasWaited && hasDecidedAboutSurplus(pod, configMap)) {
       waiting.remove(uid);
       decisions.remove(uid);

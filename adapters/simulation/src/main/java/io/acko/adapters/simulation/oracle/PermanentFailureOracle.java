@@ -310,6 +310,7 @@ public final class PermanentFailureOracle implements Oracle {
         .without(StartupFiles.SURPLUS_NAMESPACES)
         .without(StartupFiles.RESTART_WITNESS)
         .without(StartupFiles.MIN_CLUSTER_SIZE)
+        .without(StartupFiles.LOST_PODS)
         .without(StartupFiles.MEMBERS)
         .without(StartupFiles.REQUIRED_MEMBERS)
         .without(StartupFiles.MEMBERS_HAVE_DATA);

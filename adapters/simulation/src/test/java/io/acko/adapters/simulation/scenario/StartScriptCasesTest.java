@@ -278,6 +278,7 @@ class StartScriptCasesTest {
         .replace("/dev/termination-log", directory + "/message")
         // No other member runs, so the wait must not look one up.
         .replace("\"/dev/tcp/$member\"", "/nowhere/member")
+        .replace("\"/dev/udp/$1/$2\" \"/dev/tcp/$1/$2\"", "/dev/null /dev/tcp/127.0.0.1/1")
         .replace("sleep 2", "exit " + WOULD_WAIT);
   }
 
