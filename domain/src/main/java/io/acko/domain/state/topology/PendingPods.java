@@ -140,9 +140,12 @@ public final class PendingPods {
               .or(() -> failureOrWait(pod, now));
       first.ifPresent(all::add);
       // A pod shows the end of its last server until it is ready, which must not hide the wait.
+      // That is no warning, because in a crash loop the present run may be only seconds old.
       boolean runsAgain = pod.problem().isPresent() && !pod.isFailing();
       if ((first.isEmpty() || runsAgain) && !mustReachMember(pod)) {
-        PeerWait.problem(observed, pod, now).ifPresent(all::add);
+        PeerWait.problem(observed, pod, now)
+            .map(wait -> runsAgain ? wait.withSeverity(Problem.Severity.INFO) : wait)
+            .ifPresent(all::add);
       }
     }
     for (RackStatefulSet set : topology.statefulSets()) {
