@@ -41,6 +41,7 @@ import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.preflight.Preflight;
 import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -419,6 +420,7 @@ public final class TestCluster {
   private ComputationCache cache = new ComputationCache();
 
   private Optional<ReconcileResult> lastResult = Optional.empty();
+  private Optional<ClusterDefaults> defaults = Optional.empty();
 
   private TestCluster(ClusterSpec spec) {
     this(spec, spec.size() > 1 ? 2 : 1);
@@ -519,6 +521,12 @@ public final class TestCluster {
 
   public List<String> podNames() {
     return List.copyOf(pods.keySet());
+  }
+
+  /** Gives the cluster these defaults, as if they had been read from its objects. */
+  public TestCluster withDefaults(ClusterDefaults recorded) {
+    defaults = Optional.of(recorded);
+    return this;
   }
 
   /** Gives all pods the migration agent. Otherwise they are like those of ACKO. */
@@ -650,6 +658,7 @@ public final class TestCluster {
     copy.schedulingRoom = schedulingRoom;
     copy.backups = backups;
     copy.now = now;
+    copy.defaults = defaults;
     copy.cache = cache.next();
     return copy;
   }
@@ -856,16 +865,18 @@ public final class TestCluster {
     ClusterResource alive = Clusters.resource(spec, generation, status, annotations);
     TreeSet<String> finalizers = new TreeSet<>(alive.finalizers());
     finalizers.addAll(addedFinalizers);
-    return new ClusterResource(
-        alive.key(),
-        alive.uid(),
-        alive.version(),
-        generation,
-        deleting,
-        finalizers,
-        alive.annotations(),
-        spec,
-        status);
+    ClusterResource resource =
+        new ClusterResource(
+            alive.key(),
+            alive.uid(),
+            alive.version(),
+            generation,
+            deleting,
+            finalizers,
+            alive.annotations(),
+            spec,
+            status);
+    return defaults.map(resource::withDefaults).orElse(resource);
   }
 
   /**

@@ -203,6 +203,17 @@ record AckoCluster(String name, Map<Integer, Integer> racks, String extra, Set<F
     finish(rig, rig.namespace.name());
   }
 
+  /** Waits for the last write of a takeover, which needs servers that have run for a while. */
+  void awaitConflictsByTime(OperatorFixture rig) {
+    await("the agreement of the clocks of " + name)
+        .atMost(OperatorFixture.TIMEOUT)
+        .until(
+            () -> {
+              IdleAssertions.advance(rig, 1);
+              return !rig.message(name, "SpecWarnings").contains("by-generation");
+            });
+  }
+
   /** Waits for the pods and writes ACKO's status. */
   void finish(OperatorFixture rig, String space) {
     awaitPods(rig, space);

@@ -48,6 +48,7 @@ class TakeoverEndToEndTest {
 
         rig.startOperator();
         await("the takeover").atMost(TIMEOUT).until(() -> isTakenOver(rig, acko));
+        acko.awaitConflictsByTime(rig);
         IdleAssertions.assertNoWrites(rig);
 
         assertThat(ObjectUids.of(rig, rig.namespace.name())).containsAllEntriesOf(before);

@@ -77,6 +77,8 @@ class TakeoverVariantsEndToEndTest {
       await("the pause")
           .atMost(TIMEOUT)
           .until(() -> rig.condition(PAUSED.name(), "ReconciliationPaused").startsWith("True"));
+      QUIET.forEach(one -> one.awaitConflictsByTime(rig));
+      MIDWAY.awaitConflictsByTime(rig);
       IdleAssertions.assertNoWrites(rig);
 
       assertThat(ObjectUids.of(rig, space)).containsAllEntriesOf(before);

@@ -178,6 +178,13 @@ public enum PersistedKey {
       Writer.OPERATOR,
       "Records that Kubernetes had only one node, which was also its control plane, when the "
           + "cluster was created. By default, the pods of such a cluster may share a node."),
+  CLOCKS_AGREED(
+      Kind.ANNOTATION,
+      "acko.io/clocks-agreed",
+      "StatefulSets, ConfigMaps and PVCs",
+      Writer.OPERATOR,
+      "Records that the servers of a cluster from the Go operator have reported clocks that "
+          + "agree. From then on, conflict-resolution-policy defaults to last-update-time."),
   DYNAMIC_CONFIG_RUN_ID(
       Kind.ANNOTATION,
       "acko.io/dynamic-config-run-id",
@@ -585,6 +592,13 @@ public enum PersistedKey {
       "a rack's ConfigMap",
       Writer.OPERATOR,
       "The Aerospike namespaces in which a starting server gets write-commit-level-override all."),
+  BY_TIME_NAMESPACES(
+      Kind.CONFIG_MAP_KEY,
+      "by-time-namespaces",
+      "a rack's ConfigMap",
+      Writer.OPERATOR,
+      "The Aerospike namespaces in which a starting server gets conflict-resolution-policy "
+          + "last-update-time. Only a cluster from the Go operator has it."),
   UNWATCHED_PODS(
       Kind.CONFIG_MAP_KEY,
       "unwatched-pods",

@@ -1,5 +1,6 @@
 package io.acko.domain.manifest;
 
+import io.acko.domain.aerospike.config.ConflictResolution;
 import io.acko.domain.aerospike.info.CommitLevel;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.observation.AppliedSettings;
@@ -42,6 +43,9 @@ final class ServerStartScript {
                   Map.entry("COMMIT_ALL_KEY", StartupFiles.COMMIT_ALL_NAMESPACES),
                   Map.entry("COMMIT_LEVEL", CommitLevel.SETTING),
                   Map.entry("COMMIT_ALL", CommitLevel.ALL),
+                  Map.entry("BY_TIME_KEY", StartupFiles.BY_TIME_NAMESPACES),
+                  Map.entry("CONFLICT_POLICY", ConflictResolution.SETTING),
+                  Map.entry("BY_TIME", ConflictResolution.BY_TIME),
                   Map.entry("JOINED_FILE", ServerProbes.JOINED_FILE),
                   Map.entry("MINIMUM_KEY", StartupFiles.MIN_CLUSTER_SIZE),
                   Map.entry("LAST_MINIMUM_FILE", PersistedKey.LAST_MINIMUM.key()),

@@ -237,17 +237,23 @@ public record ObservedCluster(
 
   /**
    * Adds the info responses of the servers. A server that is not ready but reports a partition map
-   * is marked as joining.
+   * is marked as joining. If the responses show that the clocks agree, a cluster from the Go
+   * operator gets the default that depends on them.
    */
   public ObservedCluster withNodes(SortedMap<String, Reading<AerospikeNodeInfo>> responses) {
     List<ObservedPod> pods =
         pods().stream()
             .map(pod -> pod.withPartitionMap(hasPartitionMap(responses, pod.name())))
             .toList();
-    return new ObservedCluster(
-        resource,
-        kubernetes.withPods(pods),
-        new AerospikeState(responses, aerospike.settings(), Optional.empty(), aerospike.service()));
+    ObservedCluster queried =
+        new ObservedCluster(
+            resource,
+            kubernetes.withPods(pods),
+            new AerospikeState(
+                responses, aerospike.settings(), Optional.empty(), aerospike.service()));
+    return !resource.defaults().resolvesConflictsByTime() && ServerClocks.agree(queried)
+        ? queried.withResource(resource.withDefaults(resource.defaults().withAgreedClocks()))
+        : queried;
   }
 
   private static boolean hasPartitionMap(

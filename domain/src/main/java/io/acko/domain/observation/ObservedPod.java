@@ -196,6 +196,11 @@ public record ObservedPod(
         .anyMatch(mount -> mount.volume().equals(ObjectNames.MIGRATION_HOLD_VOLUME));
   }
 
+  /** Returns whether the pod has the Go operator's template, which has no start script. */
+  public boolean isFromGoOperator() {
+    return revision.templateHash().isEmpty();
+  }
+
   /** Returns the kind and name of the pod. */
   public ObjectRef ref() {
     return new ObjectRef(ObjectKind.POD, name);

@@ -10,6 +10,7 @@ import java.util.List;
 /** Records the {@link ClusterDefaults} on a cluster's objects, and reads them back. */
 public final class RecordedDefaults {
   private static final String SINGLE_MACHINE = PersistedKey.SINGLE_MACHINE.key();
+  private static final String CLOCKS_AGREED = PersistedKey.CLOCKS_AGREED.key();
 
   /** PVCs come last, because they may be left over from a former cluster. */
   private static final List<ObjectKind> KINDS =
@@ -34,7 +35,8 @@ public final class RecordedDefaults {
             .map(annotations -> annotations.integer(ClusterDefaults.ANNOTATION).orElse(0))
             .max(Integer::compare)
             .orElse(0),
-        recorded.stream().anyMatch(annotations -> annotations.has(SINGLE_MACHINE)));
+        recorded.stream().anyMatch(annotations -> annotations.has(SINGLE_MACHINE)),
+        recorded.stream().anyMatch(annotations -> annotations.has(CLOCKS_AGREED)));
   }
 
   /**
@@ -56,6 +58,9 @@ public final class RecordedDefaults {
       annotations =
           annotations.with(
               ClusterDefaults.ANNOTATION, JsonValue.of(String.valueOf(defaults.version())));
+    }
+    if (defaults.clocksAgreed()) {
+      annotations = annotations.with(CLOCKS_AGREED, JsonValue.of("true"));
     }
     return defaults.singleMachine()
         ? annotations.with(SINGLE_MACHINE, JsonValue.of("true"))

@@ -87,6 +87,12 @@ public final class StartupFiles {
   /** One line per Aerospike namespace that gets {@code write-commit-level-override all}. */
   public static final String COMMIT_ALL_NAMESPACES = PersistedKey.COMMIT_ALL_NAMESPACES.key();
 
+  /**
+   * One line per Aerospike namespace that gets {@code conflict-resolution-policy last-update-time}.
+   * A pod that was created while the clocks disagreed lacks that setting in its own file.
+   */
+  public static final String BY_TIME_NAMESPACES = PersistedKey.BY_TIME_NAMESPACES.key();
+
   /** One line per pod whose server could miss writes without a sign of it. */
   public static final String UNWATCHED_PODS = PersistedKey.UNWATCHED_PODS.key();
 

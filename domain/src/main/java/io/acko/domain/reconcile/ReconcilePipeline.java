@@ -38,10 +38,10 @@ import io.acko.domain.policy.rollout.ScaleDownPolicy;
 import io.acko.domain.policy.rollout.ScaleDownVerificationPolicy;
 import io.acko.domain.policy.rollout.StalePvcPolicy;
 import io.acko.domain.policy.rollout.SurplusPodPolicy;
-import io.acko.domain.policy.runtime.CommitLevelPolicy;
 import io.acko.domain.policy.runtime.DynamicConfigPolicy;
 import io.acko.domain.policy.runtime.EvictionCutoffPolicy;
 import io.acko.domain.policy.runtime.MigrationSpeedPolicy;
+import io.acko.domain.policy.runtime.NamespaceDefaultsPolicy;
 import io.acko.domain.policy.runtime.ReplicationFactorPolicy;
 import io.acko.domain.policy.runtime.RestartedServerPolicy;
 import io.acko.domain.policy.runtime.TruncationPolicy;
@@ -172,7 +172,7 @@ final class ReconcilePipeline {
   private static void protect(PlanBuilder plan) {
     plan.addProtective(MinClusterSizePolicy::servers);
     plan.addProtective(new RestartedServerPolicy());
-    plan.addProtective(new CommitLevelPolicy());
+    plan.addProtective(new NamespaceDefaultsPolicy());
     plan.addProtective(new CopiedPodPolicy());
     plan.addProtective(new VolumeInitPolicy());
     plan.addProtective(new RefillPolicy());

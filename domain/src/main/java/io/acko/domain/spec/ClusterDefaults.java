@@ -3,8 +3,8 @@ package io.acko.domain.spec;
 import io.acko.domain.api.PersistedKey;
 
 /**
- * The defaults that a cluster got when it was created. A new default applies only to later
- * clusters, so that upgrading the operator changes nothing that runs (ADR 0089).
+ * The defaults that a cluster got when it was created. A new default that needs a restart applies
+ * only to later clusters, so that upgrading the operator changes nothing that runs (ADR 0089).
  *
  * @param clusterName the Aerospike {@code cluster-name} to use if the spec does not set that
  *     parameter (ADR 0072)
@@ -12,8 +12,11 @@ import io.acko.domain.api.PersistedKey;
  *     those of 0.2.0. Each version includes the defaults of the earlier ones
  * @param singleMachine whether Kubernetes consisted of one node that was also its control plane, as
  *     on a laptop, when the cluster was created. It stays true when Kubernetes gains nodes
+ * @param clocksAgreed whether the servers of a cluster from the Go operator have reported clocks
+ *     that agree. It stays true, so that the servers do not switch back and forth
  */
-public record ClusterDefaults(String clusterName, int version, boolean singleMachine) {
+public record ClusterDefaults(
+    String clusterName, int version, boolean singleMachine, boolean clocksAgreed) {
   /** The annotation that records the version on StatefulSets, ConfigMaps and PVCs. */
   public static final String ANNOTATION = PersistedKey.DEFAULTS_VERSION.key();
 
@@ -30,14 +33,29 @@ public record ClusterDefaults(String clusterName, int version, boolean singleMac
     this(clusterName, version, /* singleMachine= */ false);
   }
 
+  /** Creates the defaults that a cluster has at first. */
+  public ClusterDefaults(String clusterName, int version, boolean singleMachine) {
+    this(clusterName, version, singleMachine, /* clocksAgreed= */ false);
+  }
+
   /** Returns the defaults of a new cluster. */
   public static ClusterDefaults latest(String clusterName) {
     return new ClusterDefaults(clusterName, LATEST);
   }
 
+  /** Returns these defaults for a cluster whose servers have reported clocks that agree. */
+  public ClusterDefaults withAgreedClocks() {
+    return new ClusterDefaults(clusterName, version, singleMachine, /* clocksAgreed= */ true);
+  }
+
+  /** Returns whether the Go operator created the cluster or its PVCs. */
+  public boolean isFromGoOperator() {
+    return version < FIRST;
+  }
+
   /** Returns whether {@code conflict-resolution-policy} defaults to {@code last-update-time}. */
   public boolean resolvesConflictsByTime() {
-    return version >= FIRST;
+    return version >= FIRST || clocksAgreed;
   }
 
   /**
@@ -116,7 +134,7 @@ public record ClusterDefaults(String clusterName, int version, boolean singleMac
     return version >= FIRST ? MonitoringSettings.FIRST_IMAGE : MonitoringSettings.ACKO_IMAGE;
   }
 
-  /** Returns whether the cluster stops serving while some stored records have no running copy. */
+  /** Returns whether a pod reports missing data files even where no minimum is calculated. */
   public boolean protectsStoredRecords() {
     return version >= FIRST;
   }

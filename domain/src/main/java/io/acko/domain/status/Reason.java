@@ -993,6 +993,11 @@ public enum Reason implements ApiEnum {
       Category.ACCESS_CONTROL,
       "spec.aerospikeAccessControl is ignored, because Community Edition has no access control",
       "remove it, and restrict access with spec.networkPolicyConfig"),
+  CRASH_LOSES_SETTINGS(
+      "CrashLosesSettings",
+      Category.REVISION,
+      "in a cluster from the Go operator, older pods start without the operator's min-cluster-size or conflict-resolution-policy after a crash",
+      "make room for a restart, and run acko restart with the name of the cluster"),
   OPERATOR_UPGRADED(
       "OperatorUpgraded",
       Category.REVISION,

@@ -133,6 +133,11 @@ while read -r name; do
   set_before=${replaced["namespace/$name __COMMIT_LEVEL__"]:-}
   [ -n "$set_before" ] || replace "namespace/$name" __COMMIT_LEVEL__ __COMMIT_ALL__
 done 2>/dev/null < /configmap/__COMMIT_ALL_KEY__
+# A cluster from the Go operator gets this default while its pods run.
+while read -r name; do
+  set_before=${replaced["namespace/$name __CONFLICT_POLICY__"]:-}
+  [ -n "$set_before" ] || replace "namespace/$name" __CONFLICT_POLICY__ __BY_TIME__
+done 2>/dev/null < /configmap/__BY_TIME_KEY__
 
 # print_lines SECTION INDENTATION
 print_lines() {

@@ -106,7 +106,6 @@ class EveryRuleTest {
                                   "network-policy-missing",
                                   "network-clients-not-listed",
                                   "lua-not-sandboxed",
-                                  "min-cluster-size-missing",
                                   "admin-port-missing")
                               .contains(id))
                   .sorted()

@@ -66,6 +66,21 @@ class ServerStartScriptTest {
   }
 
   @Test
+  void resolvesConflictsByTimeInTheListedNamespaces() throws Exception {
+    Path conf =
+        Files.writeString(
+            directory.resolve("aerospike.conf"), "namespace a {\n}\nnamespace b {\n}\n");
+    Files.writeString(directory.resolve(StartupFiles.BY_TIME_NAMESPACES), "b\n");
+
+    assertThat(start("exit 0").waitFor()).isZero();
+
+    assertThat(Files.readString(conf).split("namespace b", -1))
+        .satisfiesExactly(
+            a -> assertThat(a).doesNotContain("conflict-resolution-policy"),
+            b -> assertThat(b).containsOnlyOnce("conflict-resolution-policy last-update-time"));
+  }
+
+  @Test
   void notesEachKindOfRejectedWriteOnceAndForOneRun() throws Exception {
     String rejections =
         """

@@ -50,6 +50,16 @@ class RecordedDefaultsTest {
         .isFalse();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"STATEFUL_SET", "CONFIG_MAP", "PERSISTENT_VOLUME_CLAIM"})
+  void eachKindAloneKeepsThatTheClocksHaveAgreed(ObjectKind kind) {
+    ClusterDefaults agreed = new ClusterDefaults("demo", 0).withAgreedClocks();
+    JsonObject recorded = RecordedDefaults.annotations(running.resource().withDefaults(agreed));
+
+    assertThat(defaultsWith(running.objects(kind).map(object -> annotated(object, recorded))))
+        .isEqualTo(agreed);
+  }
+
   @Test
   void olderClusterGetsAWarningAndNoAnnotation() {
     ClusterResource older = running.resource().withDefaults(new ClusterDefaults("demo", 0));
@@ -62,20 +72,6 @@ class RecordedDefaultsTest {
             "nsup-period-missing",
             "admin-port-missing");
     assertThat(RecordedDefaults.annotations(older)).isEqualTo(JsonObject.EMPTY);
-  }
-
-  @Test
-  void olderClusterOnPvcsIsToldItsMinimumSize() {
-    ClusterResource older =
-        TestCluster.stable(Clusters.persistent(5))
-            .observed()
-            .resource()
-            .withDefaults(new ClusterDefaults("demo", 0));
-
-    assertThat(ValidatedSpec.of(older).warnings())
-        .filteredOn(warning -> warning.rule().equals("min-cluster-size-missing"))
-        .singleElement()
-        .satisfies(warning -> assertThat(warning.text()).contains("set it to 4"));
   }
 
   @ParameterizedTest

@@ -2,8 +2,6 @@ package io.acko.domain.admission.rules;
 
 import io.acko.domain.aerospike.config.ConflictResolution;
 import io.acko.domain.aerospike.config.NamespaceDefaults;
-import io.acko.domain.aerospike.config.ServerConfig;
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.MigrationSettings;
 import io.acko.domain.spec.PodSettings;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
@@ -28,12 +26,6 @@ final class DurabilityRules {
               "namespace {} " + ConflictResolution.RISK,
               ConflictResolution.REMEDY,
               DurabilityRules::byGeneration),
-          ValidationRule.warning(
-              "min-cluster-size-missing",
-              MIN_CLUSTER_SIZE,
-              "the cluster keeps serving while all copies of a record are on stopped pods, and an update then destroys the stored record",
-              "set it to {} (pods minus replicas plus 1), and adjust it when you scale; or set it to 1 to prefer availability",
-              DurabilityRules::withoutMinimum),
           ValidationRule.warning(
               "ordered-ready-without-minimum",
               "spec.podSpec.podManagementPolicy",
@@ -79,41 +71,16 @@ final class DurabilityRules {
     return naming(ConflictResolution.byGeneration(input.cluster(), input.names().defaults()));
   }
 
-  private static Stream<RuleMatch> withoutMinimum(ValidationInput input) {
-    if (input.names().defaults().protectsStoredRecords() || isOrdered(input)) {
-      return Stream.empty();
-    }
-    return missingMinimum(input).map(size -> RuleMatch.missing(MIN_CLUSTER_SIZE, size));
-  }
-
   private static Stream<RuleMatch> orderedWithoutMinimum(ValidationInput input) {
     return isOrdered(input)
-        ? missingMinimum(input).map(_ -> RuleMatch.missing("spec.podSpec.podManagementPolicy"))
+            && ReplicatedStorage.missingMinimum(input.cluster(), input.names()).isPresent()
+        ? Stream.of(RuleMatch.missing("spec.podSpec.podManagementPolicy"))
         : Stream.empty();
   }
 
   private static boolean isOrdered(ValidationInput input) {
     return input.cluster().pod().podManagementPolicy()
         == PodSettings.ManagementPolicy.ORDERED_READY;
-  }
-
-  /**
-   * Returns the smallest {@code min-cluster-size} with which the cluster serves clients only while
-   * each stored record has a replica on a running pod. For example, five pods with two replicas
-   * need a minimum of four, because two stopped pods could hold both replicas of a record.
-   *
-   * <p>The result is empty if the spec already sets a minimum, or if no minimum is needed.
-   */
-  private static Stream<Integer> missingMinimum(ValidationInput input) {
-    ClusterSpec spec = input.cluster();
-    if (ServerConfig.minClusterSize(spec).isPresent()) {
-      return Stream.empty();
-    }
-    return ReplicatedStorage.factors(spec, input.names()).values().stream()
-        .min(Integer::compare)
-        .map(replicas -> spec.size() - replicas + 1)
-        .filter(size -> size > 1)
-        .stream();
   }
 
   private static Stream<RuleMatch> refusingTtl(ValidationInput input) {

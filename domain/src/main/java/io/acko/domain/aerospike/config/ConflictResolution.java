@@ -3,6 +3,7 @@ package io.acko.domain.aerospike.config;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.NamespaceSections;
 import java.util.List;
 
 /**
@@ -28,9 +29,33 @@ public final class ConflictResolution {
   public static final String REMEDY =
       "set conflict-resolution-policy: last-update-time in the namespace, and keep the clocks of the Kubernetes nodes synchronized";
 
-  static final String BY_TIME = "last-update-time";
+  /** The value with which the later write wins. */
+  public static final String BY_TIME = "last-update-time";
+
+  /** The server's default, with which the copy with more updates wins. */
+  public static final String BY_GENERATION = "generation";
 
   private ConflictResolution() {}
+
+  /**
+   * Returns the namespaces that have got {@link #BY_TIME} after a takeover from the Go operator,
+   * because no rack sets a policy. The configuration file of an older pod lacks that setting.
+   */
+  public static List<String> addedByTakeover(ClusterSpec spec, ClusterDefaults defaults) {
+    if (!defaults.clocksAgreed()) {
+      return List.of();
+    }
+    List<String> specified =
+        ServerConfig.ofRacks(spec)
+            .flatMap(config -> config.document().stream())
+            .flatMap(NamespaceSections::in)
+            .filter(namespace -> !NamespaceDefaults.isUnset(namespace, SETTING))
+            .map(namespace -> namespace.text("name").orElse(""))
+            .toList();
+    return ServerConfig.namespaceNames(spec).stream()
+        .filter(name -> !specified.contains(name))
+        .toList();
+  }
 
   /** Returns the namespaces that resolve conflicts by generation in any rack. */
   public static List<String> byGeneration(ClusterSpec spec, ClusterDefaults defaults) {
@@ -39,8 +64,8 @@ public final class ConflictResolution {
             namespace ->
                 ServerConfig.parameter(namespace, SETTING)
                     .flatMap(JsonValue::asText)
-                    .orElse("generation")
-                    .equals("generation"))
+                    .orElse(BY_GENERATION)
+                    .equals(BY_GENERATION))
         .map(namespace -> namespace.text("name").orElse(""))
         .distinct()
         .toList();

@@ -63,7 +63,7 @@ public final class NamespaceDefaults {
             .isEmpty();
   }
 
-  private static boolean isUnset(JsonObject namespace, String setting) {
+  static boolean isUnset(JsonObject namespace, String setting) {
     return namespace.get(setting).stream().allMatch(JsonValue::isEmpty);
   }
 }

@@ -74,17 +74,21 @@ public record ServerConfig(Optional<JsonObject> document) {
    * running pods keep their annotation. The addresses and mesh seeds that the operator adds are
    * excluded, so scaling restarts no pod.
    *
-   * <p>If the operator calculates {@code min-cluster-size} for the cluster, this setting is
-   * excluded too. Such a cluster stops serving while too few Aerospike nodes run. The user can edit
-   * the setting to end that outage, and this edit must not restart any pod.
+   * <p>{@code min-cluster-size} is excluded too, because the user edits it to end an outage, and
+   * that edit must not restart any pod. A cluster from the Go operator keeps it in the hash, which
+   * its pods already have.
    */
   public String hash(ObjectNames names) {
     return document
-        .map(
-            config ->
-                names.defaults().protectsStoredRecords() ? withoutMinClusterSize(config) : config)
+        .map(config -> names.defaults().isFromGoOperator() ? config : withoutMinClusterSize(config))
         .map(JsonDigest::of)
         .orElse("");
+  }
+
+  /** Returns whether the configurations are equal apart from {@code min-cluster-size}. */
+  public boolean differsOnlyInMinimumFrom(ServerConfig other) {
+    return withoutMinClusterSize(document.orElse(JsonObject.EMPTY))
+        .equals(withoutMinClusterSize(other.document.orElse(JsonObject.EMPTY)));
   }
 
   private static JsonObject withoutMinClusterSize(JsonObject config) {

@@ -6,6 +6,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.state.topology.HibernationProgress;
 import java.util.List;
 import java.util.Optional;
@@ -103,8 +104,7 @@ public record MinClusterSize(int size, Optional<RequiredMembers> required) {
   private static MinClusterSize calculated(SafetyContext context) {
     ObservedCluster observed = context.observed();
     // With OrderedReady, the first pod would wait for pods that are created only once it is ready.
-    if (!observed.names().defaults().protectsStoredRecords()
-        || OrderedPodCreation.applies(observed)) {
+    if (OrderedPodCreation.applies(observed)) {
       return NONE;
     }
     return RequiredMembers.of(context)
@@ -193,11 +193,14 @@ public record MinClusterSize(int size, Optional<RequiredMembers> required) {
   }
 
   /**
-   * Returns whether the pod keeps its value because the Go operator created it. After a takeover,
-   * such a pod gets a new value only when the user edits {@code min-cluster-size}.
+   * Returns whether the pod keeps a value that an administrator may have set by hand. That applies
+   * to a pod of the Go operator, unless this operator has a value for it or may have sent it one.
    */
-  private static boolean isLeftAlone(ObservedCluster observed, ObservedPod pod) {
-    return pod.revision().templateHash().isEmpty()
+  private boolean isLeftAlone(ObservedCluster observed, ObservedPod pod) {
+    return pod.isFromGoOperator()
+        && pod.containers().appliedSettings().isEmpty()
+        && required.isEmpty()
+        && !mayHaveBeenCalculated(observed)
         && observed
                 .resource()
                 .desiredAndAppliedSpecs()
@@ -205,5 +208,13 @@ public record MinClusterSize(int size, Optional<RequiredMembers> required) {
                 .distinct()
                 .count()
             == 1;
+  }
+
+  /** A calculated minimum must end with its reason, as when a namespace is declared a cache. */
+  private static boolean mayHaveBeenCalculated(ObservedCluster observed) {
+    return specified(observed.spec()).isEmpty()
+        && !OrderedPodCreation.applies(observed)
+        && observed.storedState().disruption().hasHistory()
+        && observed.objects(ObjectKind.PERSISTENT_VOLUME_CLAIM).findAny().isPresent();
   }
 }

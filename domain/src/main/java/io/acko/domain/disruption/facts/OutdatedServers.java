@@ -47,12 +47,18 @@ public final class OutdatedServers {
             .isPresent();
   }
 
-  /** A server that the operator cannot reach still has the minimum of its last cluster. */
+  /**
+   * A server that the operator cannot reach still has the minimum of its last cluster. In a pod of
+   * the Go operator, it may never have received that minimum.
+   */
   private static boolean hasMinimum(SafetyContext context, String pod) {
     if (context.node(pod) instanceof Reading.Known(var node)) {
       return node.minClusterSize().orElse(1) > 1;
     }
     MinClusterSize minimum = MinClusterSize.of(context);
-    return minimum.size() > 1 || minimum.required().isPresent();
+    if (minimum.required().isPresent()) {
+      return context.pod(pod).filter(ObservedPod::isFromGoOperator).isEmpty();
+    }
+    return minimum.size() > 1;
   }
 }

@@ -1,5 +1,6 @@
 package io.acko.domain.disruption.tracking;
 
+import io.acko.domain.aerospike.config.ConflictResolution;
 import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.disruption.records.ClusterTruncations;
 import io.acko.domain.disruption.records.NamespaceReports;
@@ -46,7 +47,9 @@ final class TruncationTracker {
         .flatMap(pod -> reports.observed().node(pod.name()).known().stream())
         .anyMatch(
             node ->
-                node.service().config().has(section, "conflict-resolution-policy", "generation"));
+                node.service()
+                    .config()
+                    .has(section, ConflictResolution.SETTING, ConflictResolution.BY_GENERATION));
   }
 
   private static Stream<Long> timesInEffect(NamespaceReports reports) {

@@ -210,7 +210,7 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   }
 
   private static boolean isDynamic(ObservedCluster observed, Rack rack) {
-    if (!ConfigUpdate.mayAvoidRestart(observed.spec())) {
+    if (!ConfigUpdate.mayAvoidRestart(observed.spec(), observed.names().defaults())) {
       return false;
     }
     ClusterResource resource = observed.resource();

@@ -1,5 +1,6 @@
 package io.acko.domain.policy.resources;
 
+import io.acko.domain.aerospike.config.ConflictResolution;
 import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.MigrationHold;
@@ -52,6 +53,12 @@ final class ConfigMapSteps {
             : JsonObject.EMPTY;
     SurplusFiles surplus = new SurplusFiles(context.safety());
     MembershipFiles membership = new MembershipFiles(context);
+    List<String> byTime =
+        ConflictResolution.addedByTakeover(context.spec(), context.names().defaults());
+    JsonObject conflicts =
+        byTime.isEmpty()
+            ? JsonObject.EMPTY
+            : JsonObject.of(StartupFiles.BY_TIME_NAMESPACES, String.join("\n", byTime) + "\n");
     Duration deadline = MigrationHold.desired(context.safety());
     JsonObject hold =
         deadline.isZero()
@@ -81,6 +88,7 @@ final class ConfigMapSteps {
                   .overlaidBy(copied.map(ConfigMapSteps::emptiedEntries).orElse(JsonObject.EMPTY))
                   .overlaidBy(new EarlierConfigurationFiles(context, rack).desired().data())
                   .overlaidBy(refillDue)
+                  .overlaidBy(conflicts)
                   .overlaidBy(surplus.of(rack.id()))
                   .overlaidBy(membership.of(rack.id()))
                   .overlaidBy(hold));
@@ -100,7 +108,10 @@ final class ConfigMapSteps {
         Stream.of(
                 MembershipFiles.KEYS,
                 SurplusFiles.KEYS,
-                List.of(StartupFiles.REFILL_DUE, StartupFiles.MIGRATION_HOLD))
+                List.of(
+                    StartupFiles.REFILL_DUE,
+                    StartupFiles.MIGRATION_HOLD,
+                    StartupFiles.BY_TIME_NAMESPACES))
             .flatMap(List::stream)
             .filter(key -> rack.observed().configMapEntry(rack.id(), key).isPresent())
             .collect(Collectors.toMap(key -> key, _ -> "")));

@@ -11,7 +11,6 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.state.topology.RackStatefulSet;
-import io.acko.domain.state.topology.SurplusRecords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,10 +60,7 @@ public final class MinClusterSizePolicy {
    * the same entries.
    */
   public static PolicyResult configMaps(ReconcileContext context) {
-    boolean hasEntries =
-        context.names().defaults().protectsStoredRecords()
-            || !SurplusRecords.allowed(context.observed()).isEmpty();
-    if (context.specUnverified() || !hasEntries) {
+    if (context.specUnverified()) {
       return new PolicyResult.InSync();
     }
     MembershipFiles files = new MembershipFiles(context);
@@ -72,11 +68,18 @@ public final class MinClusterSizePolicy {
     for (RackStatefulSet set : context.topology().statefulSets()) {
       context
           .owned(context.names().configMap(set.id()))
+          .filter(configMap -> !isFromGoOperator(context, configMap))
           .filter(_ -> CopiedRack.of(context.observed(), set.id()).isEmpty())
           .flatMap(configMap -> update(context, configMap, set.id(), files.of(set.id())))
           .ifPresent(steps::add);
     }
     return PolicyResult.of(steps);
+  }
+
+  /** No script reads the entries until this operator has written the whole ConfigMap. */
+  private static boolean isFromGoOperator(ReconcileContext context, ObservedObject configMap) {
+    return context.names().defaults().isFromGoOperator()
+        && !configMap.body().map("data").has(StartupFiles.KUBERNETES_NAMESPACE);
   }
 
   private static Optional<WriteStep> update(

@@ -15,6 +15,7 @@ import io.acko.domain.observation.ServiceFault;
 import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.dynamicconfig.NamespaceDefault;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
@@ -240,12 +241,15 @@ final class ServiceProblems {
   /** Reports the configuration values of ready servers that differ from the spec. */
   private static Optional<Problem> drift(ObservedCluster observed, ComputationCache cache) {
     SortedMap<String, List<String>> podsByDifference = new TreeMap<>();
+    List<NamespaceDefault> added =
+        NamespaceDefault.addedByTakeover(observed.spec(), observed.names().defaults());
     for (Rack rack : observed.spec().racks()) {
       List<ObservedPod> pods =
           observed.pods().stream()
               .filter(pod -> pod.rack() == rack.id() && pod.isServerReady())
               // The operator is about to send such a server the values that it lacks.
               .filter(pod -> !pod.hasRestartedSinceItsSettings())
+              .filter(pod -> added.stream().noneMatch(setting -> setting.isDueOn(observed, pod)))
               .toList();
       if (pods.isEmpty()) {
         continue;

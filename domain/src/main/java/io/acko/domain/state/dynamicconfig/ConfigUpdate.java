@@ -7,6 +7,7 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import java.util.List;
@@ -50,16 +51,25 @@ public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
               byConsoleLog.computeIfAbsent(
                   // The key says whether the pod's file has the console log that this operator
                   // adds. A pod of the Go operator lacks that log, and has no template hash.
-                  !pod.revision().templateHash().isEmpty(),
-                  added -> of(desired, from.changeTo(next, resource.names(), desired, added))));
+                  !pod.isFromGoOperator(),
+                  added ->
+                      of(
+                          desired,
+                          from.changeTo(next, resource.names(), desired, added),
+                          from.differsOnlyInMinimumFrom(next))));
         }
       }
     }
     return updates;
   }
 
-  private static ConfigUpdate of(ClusterSpec desired, ConfigChangeSet change) {
-    boolean isAllowed = desired.enableDynamicConfigUpdate() || onlyLowersFactorsToOne(change);
+  /**
+   * An edit of only {@code min-cluster-size} may have to end an outage, so it restarts no pod. It
+   * changes the hash only in a cluster from the Go operator.
+   */
+  private static ConfigUpdate of(ClusterSpec desired, ConfigChangeSet change, boolean onlyMinimum) {
+    boolean isAllowed =
+        desired.enableDynamicConfigUpdate() || onlyLowersFactorsToOne(change) || onlyMinimum;
     return new ConfigUpdate(change, isAllowed && isDynamic(change));
   }
 
@@ -79,8 +89,9 @@ public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
    * Returns whether an update to this spec could avoid a restart at all. This quick test compares
    * no configuration files.
    */
-  public static boolean mayAvoidRestart(ClusterSpec desired) {
+  public static boolean mayAvoidRestart(ClusterSpec desired, ClusterDefaults defaults) {
     return desired.enableDynamicConfigUpdate()
+        || defaults.isFromGoOperator()
         || ReplicationFactors.of(desired).byNamespace().containsValue(1);
   }
 

@@ -125,7 +125,7 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
 
   /** Returns the outdated pods that get their whole change without a restart. */
   public static List<String> podsWithoutRestart(ObservedCluster observed) {
-    if (!ConfigUpdate.mayAvoidRestart(observed.spec())) {
+    if (!ConfigUpdate.mayAvoidRestart(observed.spec(), observed.names().defaults())) {
       return List.of();
     }
     return of(observed).stream()

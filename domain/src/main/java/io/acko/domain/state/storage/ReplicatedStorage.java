@@ -1,5 +1,6 @@
 package io.acko.domain.state.storage;
 
+import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
@@ -32,6 +33,23 @@ public final class ReplicatedStorage {
     factors.keySet().removeAll(spec.lifecycle().cacheNamespaces());
     factors.keySet().removeAll(NonPersistentNamespaces.namespaces(spec, names));
     return Collections.unmodifiableSortedMap(factors);
+  }
+
+  /**
+   * Returns the smallest {@code min-cluster-size} with which the cluster serves clients only while
+   * each stored record has a replica on a running pod. For example, five pods with two replicas
+   * need a minimum of four, because two stopped pods could hold both replicas of a record.
+   *
+   * <p>The result is empty if the spec already sets a minimum, or if no minimum is needed.
+   */
+  public static Optional<Integer> missingMinimum(ClusterSpec spec, ObjectNames names) {
+    if (ServerConfig.minClusterSize(spec).isPresent()) {
+      return Optional.empty();
+    }
+    return factors(spec, names).values().stream()
+        .min(Integer::compare)
+        .map(replicas -> spec.size() - replicas + 1)
+        .filter(size -> size > 1);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.aerospike.conf;
 
 import io.acko.domain.aerospike.config.AerospikeNodeId;
+import io.acko.domain.aerospike.config.ConflictResolution;
 import io.acko.domain.aerospike.info.CommitLevel;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.StartupFiles;
@@ -40,8 +41,8 @@ public record PodConf(String pod, String address, String node, String advertised
 
   /**
    * Returns the file with the changes that the server's start script makes: the settings that the
-   * operator has applied to the pod, the replication factors, {@code min-cluster-size} and the
-   * commit level.
+   * operator has applied to the pod, the replication factors, {@code min-cluster-size}, the commit
+   * level and the conflict resolution.
    *
    * @param hash the hash of the file, as the init container has noted it
    * @param configMap the data of the ConfigMap; empty for a pod that mounts none
@@ -64,6 +65,14 @@ public record PodConf(String pod, String address, String node, String advertised
         .forEach(
             name ->
                 edits.setIfUnchanged("namespace/" + name, CommitLevel.SETTING, CommitLevel.ALL));
+    configMap
+        .text(StartupFiles.BY_TIME_NAMESPACES)
+        .orElse("")
+        .lines()
+        .forEach(
+            name ->
+                edits.setIfUnchanged(
+                    "namespace/" + name, ConflictResolution.SETTING, ConflictResolution.BY_TIME));
     return edits.applyTo(text);
   }
 

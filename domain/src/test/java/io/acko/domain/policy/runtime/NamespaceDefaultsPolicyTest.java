@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which running servers are told to commit all replicas of a write. */
-class CommitLevelPolicyTest {
+class NamespaceDefaultsPolicyTest {
   private static final String LEVEL = "config/test/write-commit-level-override";
   private static final String POD = "demo-0-1";
 
