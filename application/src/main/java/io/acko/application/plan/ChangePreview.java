@@ -35,6 +35,12 @@ public record ChangePreview(
     risks = List.copyOf(risks);
   }
 
+  /** Returns the settings that a takeover from the Go operator adds to the running servers. */
+  public List<AddedSetting> addedSettings() {
+    boolean clocksAgree = next.observed().names().defaults().clocksAgreed();
+    return observed.map(one -> AddedSetting.of(one, desired, clocksAgree)).orElse(List.of());
+  }
+
   /** Returns the worst result that applies. */
   public PlanVerdict verdict() {
     if (rejection.isPresent()) {

@@ -75,9 +75,7 @@ public final class ChangeRiskAnalyzer {
    * cluster serve clients while records are missing.
    */
   private void lowerMinimum(int minimum) {
-    int present =
-        ServerConfig.minClusterSize(before)
-            .orElse(names.defaults().protectsStoredRecords() ? before.size() : 1);
+    int present = ServerConfig.minClusterSize(before).orElse(before.size());
     ReplicatedStorage.factors(desired, names)
         .forEach(
             (namespace, replicas) -> {

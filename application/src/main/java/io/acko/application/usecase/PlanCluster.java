@@ -173,7 +173,8 @@ public final class PlanCluster {
                 .from(before, simulated);
     List<ChangeRisk> risks =
         new ArrayList<>(
-            new ChangeRiskAnalyzer(before, desiredSpec, stored.names()).of(pods, configuration));
+            new ChangeRiskAnalyzer(before, desiredSpec, withNodeInfo.names())
+                .of(pods, configuration));
     DeletedRecordRisks.of(before, withNodeInfo, pods, next.stateAlways(), simulated, now)
         .forEach(risks::add);
     risks.addAll(forecast.risks());

@@ -3,6 +3,7 @@ package io.acko.application.usecase;
 import static io.acko.domain.Clusters.NOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.application.plan.AddedSetting;
 import io.acko.application.plan.ChangePreview;
 import io.acko.application.plan.ChangeRisk;
 import io.acko.application.plan.PlanVerdict;
@@ -36,6 +37,7 @@ import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.reconcile.ReconcilePlanner;
+import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterSpec;
 import java.time.Duration;
 import java.util.List;
@@ -516,6 +518,25 @@ class PlanClusterTest {
                     () -> NOON)
                 .plan(Clusters.KEY, Clusters.spec(3)))
         .isEqualTo(new Reading.Unknown<>("403"));
+  }
+
+  @Test
+  void showsWhatATakeoverAddsEvenIfNoServerResponds() {
+    ClusterSpec spec = Clusters.persistent(3);
+    ObservedCluster own = running(spec, 3, 3);
+    ObservedCluster bare =
+        Clusters.bare(Clusters.resource(spec).withDefaults(new ClusterDefaults("demo", 0)));
+    ObservedCluster fromAcko =
+        Clusters.withPods(
+            Clusters.after(bare, RECONCILIATION.plan(bare, NOON).plan().steps()), 3, 3);
+
+    assertThat(preview(own, spec).addedSettings()).isEmpty();
+    assertThat(preview(fromAcko, spec).addedSettings())
+        .extracting(AddedSetting::what)
+        .satisfiesExactly(
+            what ->
+                assertThat(what).startsWith("conflict-resolution-policy last-update-time, once"),
+            what -> assertThat(what).startsWith("min-cluster-size 2"));
   }
 
   private static ChangePreview preview(ObservedCluster running, ClusterSpec desired) {

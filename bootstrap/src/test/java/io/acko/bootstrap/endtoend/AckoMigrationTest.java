@@ -81,7 +81,7 @@ class AckoMigrationTest {
       assertThat(String.join("\n", reported))
           .contains("1 object: 0 errors, 0 warnings")
           .contains("unchanged  demo-0-0 demo-0-1")
-          .contains("namespace test: resolves conflicts by generation")
+          .contains("namespace test: conflict-resolution-policy last-update-time")
           .contains("condition met", "/demo patched")
           .contains("/demo  Healthy  2/2");
       assertThat(pods.recreations().values()).containsOnly(0);

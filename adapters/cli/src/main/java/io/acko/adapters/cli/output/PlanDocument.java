@@ -1,6 +1,7 @@
 package io.acko.adapters.cli.output;
 
 import io.acko.adapters.ui.file.ValidationResult;
+import io.acko.application.plan.AddedSetting;
 import io.acko.application.plan.ChangePreview;
 import io.acko.application.plan.ChangeRisk;
 import io.acko.application.plan.PlanVerdict;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -51,6 +53,11 @@ public final class PlanDocument {
                     .observed()
                     .flatMap(cluster -> cluster.status().lastBackup())
                     .map(LastBackup::name))
+            .put(
+                "addedSettings",
+                Optional.of(preview.addedSettings())
+                    .filter(added -> !added.isEmpty())
+                    .map(added -> array(added, PlanDocument::addedSetting)))
             .put("pods", array(preview.pods(), PlanDocument::pod))
             .put("risks", array(preview.risks(), PlanDocument::risk))
             .put("waits", array(forecast.waits(), PlanDocument::problem))
@@ -133,6 +140,10 @@ public final class PlanDocument {
           case REMOVE -> "Remove";
         };
     return JsonObject.build().put("name", pod.pod()).put("action", action).build();
+  }
+
+  private static JsonObject addedSetting(AddedSetting setting) {
+    return JsonObject.build().put("where", setting.where()).put("what", setting.what()).build();
   }
 
   private static JsonObject risk(ChangeRisk risk) {

@@ -4,6 +4,7 @@ import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.schema.CrdField;
 import io.acko.adapters.crd.schema.SchemaFieldList;
 import io.acko.adapters.ui.text.TextWriter;
+import io.acko.application.plan.AddedSetting;
 import io.acko.application.plan.ChangePreview;
 import io.acko.application.plan.ChangeRisk;
 import io.acko.application.plan.PodImpact;
@@ -71,6 +72,7 @@ public final class PlanPrinter {
     writer.line("plan for " + preview.key() + " " + where + "; nothing is applied");
     writer.entry("observed", seen());
     differences(writer);
+    addedSettings(writer);
     writer.section("next reconcile");
     decision(writer, preview.next());
     preview
@@ -147,6 +149,14 @@ public final class PlanPrinter {
             : " from this machine; the operator may still reach the others ("
                 + String.join("; ", unreachable)
                 + ")");
+  }
+
+  private void addedSettings(TextWriter writer) {
+    List<AddedSetting> added = preview.addedSettings();
+    if (!added.isEmpty()) {
+      writer.section("settings that the operator adds without a restart");
+      added.forEach(setting -> writer.item("  +  ", setting.where() + ": " + setting.what()));
+    }
   }
 
   private void differences(TextWriter writer) {
