@@ -45,7 +45,7 @@ public enum Exemption {
 
   /**
    * An update destroyed a stored record in a cluster that by design has no minimum size ({@code
-   * min-cluster-size}).
+   * min-cluster-size}), or whose pods from the Go operator have lost it in a crash.
    */
   NO_MIN_CLUSTER_SIZE("RecordsMayBeOverwritten", Exemption.SAW_IT_SERVE),
 

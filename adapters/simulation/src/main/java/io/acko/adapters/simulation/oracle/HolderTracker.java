@@ -145,6 +145,17 @@ public final class HolderTracker implements Oracle, MeshListener {
     return minimumMayBeTooLow;
   }
 
+  /**
+   * Returns whether every server of this group lacks a minimum, and one of them because its pod is
+   * from the Go operator. Such a pod has no script that could set the minimum at a start.
+   */
+  boolean hasStartedWithoutMinimum(List<Server> group) {
+    return group.stream().allMatch(server -> server.minClusterSize() == 1)
+        && store.list(Kinds.POD).stream()
+            .filter(pod -> aerospike.server(pod.key()).filter(group::contains).isPresent())
+            .anyMatch(pod -> !aerospike.hasStartScript(pod));
+  }
+
   /** Returns the volumes of the isolated servers whose replicas this group has already restored. */
   List<Volume> volumesLeftBehindBy(List<Server> group) {
     return volumesOf(leftBehind.stream().takeWhile(one -> !group.contains(one)).toList());

@@ -2,7 +2,6 @@ package io.acko.adapters.simulation.oracle;
 
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.LifecycleSettings;
 import java.util.Collection;
 import java.util.Map;
@@ -16,8 +15,7 @@ import java.util.TreeSet;
  *
  * @param ownMinimum whether the spec sets its own value
  * @param hibernates whether the cluster hibernates or resumes
- * @param supported whether the cluster has the defaults of this operator and starts its pods in
- *     parallel
+ * @param supported whether the cluster starts its pods in parallel
  * @param expendable the Aerospike namespaces that are caches. A consent to data loss does not make
  *     a namespace expendable
  * @param replicationFactors the values that the spec sets, by Aerospike namespace
@@ -55,7 +53,7 @@ record MinimumPolicy(
             || cluster.clusterStatus().operatorState().hibernation().isPresent();
     boolean supported =
         !isOrdered(spec.map("podSpec"))
-            && statefulSets.stream().allMatch(set -> hasOwnDefaults(set) && !isOrdered(set.spec()));
+            && statefulSets.stream().allMatch(set -> !isOrdered(set.spec()));
     return new MinimumPolicy(ownMinimum, hibernates, supported, expendable, factors);
   }
 
@@ -79,9 +77,5 @@ record MinimumPolicy(
 
   private static boolean isOrdered(JsonObject spec) {
     return spec.has("podManagementPolicy", "OrderedReady");
-  }
-
-  private static boolean hasOwnDefaults(StoredObject statefulSet) {
-    return statefulSet.annotation(ClusterDefaults.ANNOTATION).isPresent();
   }
 }

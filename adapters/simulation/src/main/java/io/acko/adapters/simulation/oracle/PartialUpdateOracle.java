@@ -157,7 +157,9 @@ public final class PartialUpdateOracle implements Oracle, MeshListener {
       Server through, List<Server> group, DataPath.Update update) {
     Holders holders = tracker.holders();
     List<Holders.Volume> present = tracker.volumesOf(group);
-    if (!tracker.policy().hasMinimumFor(namespace) || tracker.isUnreplicated(namespace)) {
+    if (!tracker.policy().hasMinimumFor(namespace)
+        || tracker.isUnreplicated(namespace)
+        || tracker.hasStartedWithoutMinimum(group)) {
       return Optional.of(Exemption.NO_MIN_CLUSTER_SIZE);
     }
     if (tracker.minimumMayBeTooLow()) {
