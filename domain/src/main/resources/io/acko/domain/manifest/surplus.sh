@@ -166,7 +166,7 @@ check_acknowledgements() {
   fi
 }
 # The server leaves its writes in the page cache. After a fill, those include records that the next
-# pod is about to erase. The server's own buffers reach the file within flush-max-ms, by default 1 s.
+# pod is about to discard. The server's own buffers reach the file within flush-max-ms, by default 1 s.
 sync_files() { (sleep 2; for path in $paths; do sync "$path"; done) 3>&- & }
 unmark() { for path in $paths; do rm -f -- "$path"__EMPTIED_SUFFIX__; done; }
 watch() {
