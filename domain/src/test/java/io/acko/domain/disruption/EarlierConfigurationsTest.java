@@ -2,6 +2,7 @@ package io.acko.domain.disruption;
 
 import static io.acko.domain.disruption.PersistentClusters.MIGRATIONS;
 import static io.acko.domain.disruption.PersistentClusters.edited;
+import static io.acko.domain.disruption.PersistentClusters.migrating;
 import static io.acko.domain.disruption.PersistentClusters.records;
 import static io.acko.domain.disruption.PersistentClusters.spec;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +19,8 @@ import io.acko.domain.policy.resources.ConfigMapPolicy;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.storage.EarlierConfigurations;
 import io.acko.domain.status.ClusterStatus;
+import io.acko.domain.status.Disruption;
+import io.acko.domain.status.Journal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -198,6 +201,110 @@ class EarlierConfigurationsTest {
     reconcileRepeatedly();
 
     assertThat(keptFiles()).isEqualTo(ALL_KEPT);
+  }
+
+  @Test
+  void restartedPodGetsTheNewFileIfAnotherPodIsBackWithItsRecords() {
+    edit(withFile("new.dat"));
+    awaitRestart();
+    migrating(cluster.without(FIRST), "A1");
+
+    cluster.pod(LAST).restartContainer();
+    migrating(cluster, "A2");
+
+    assertThat(keptFiles()).isEqualTo(ALL_BUT_FIRST);
+  }
+
+  @Test
+  void podStaysSwitchedToTheNewFileWhileItShutsDown() {
+    edit(withFile("new.dat"));
+    awaitRestart();
+
+    cluster.pod(FIRST).terminating();
+    reconcileRepeatedly();
+
+    assertThat(keptFiles()).isEqualTo(ALL_BUT_FIRST);
+  }
+
+  @Test
+  void successorThatHasStartedOnTheOldFileKeepsIt() {
+    edit(withFile("new.dat"));
+    awaitRestart();
+    String earlierHash = published().of(FIRST).orElseThrow().hash();
+
+    cluster.addPod(FIRST, 0, "A1").marked(earlierHash, "run-1");
+    migrating(cluster, "A1");
+
+    assertThat(keptFiles()).isEqualTo(ALL_KEPT);
+  }
+
+  @Test
+  void restartOfAnotherPodDoesNotSwitchAnAbsentPod() {
+    edit(withFile("new.dat"));
+    awaitRestart();
+    Disruption ofFirst = cluster.operatorState().journal().current().orElseThrow();
+    Disruption ofLast =
+        new Disruption(
+            ofFirst.type(),
+            cluster.safety().uids(List.of(LAST)),
+            ofFirst.wasReady(),
+            ofFirst.clusterKey(),
+            ofFirst.startTime());
+
+    cluster.operatorState(cluster.operatorState().withJournal(_ -> new Journal(List.of(ofLast))));
+    cluster.without(FIRST).reconcile();
+
+    assertThat(keptFiles()).isEqualTo(ALL_KEPT);
+  }
+
+  @Test
+  void podKeepsItsFileAgainIfAnInvalidEditCancelsItsRestart() {
+    edit(withFile("new.dat"));
+    awaitRestart();
+
+    edit(edited(withFile("new.dat"), "{size: 100}"));
+
+    assertThat(keptFiles()).isEqualTo(ALL_KEPT);
+  }
+
+  @Test
+  void clusterThatHasNeverFormedKeepsNoFile() {
+    cluster = TestCluster.fresh(spec(3, 2));
+    cluster.podNames().forEach(pod -> cluster.pod(pod).down("CrashLoopBackOff").unreachable());
+
+    edit(withFile("new.dat"));
+
+    assertThat(configMap().body().text("data", "aerospike.conf").orElseThrow()).contains("new.dat");
+    assertThat(keptFiles()).isEmpty();
+  }
+
+  @Test
+  void podThatAScaleDownHasRemovedKeepsItsFileWhileItsRecordsAreCopied() {
+    cluster = PersistentClusters.scalingDown(/* wasReady= */ true);
+
+    edit(edited(withFile("new.dat"), "{size: 2}"));
+
+    assertThat(keptFiles()).isEqualTo(ALL_KEPT);
+  }
+
+  @Test
+  void configMapTellsTheFileOfAnAbsentPodIfTheStatusIsLost() {
+    cluster.without(LAST).status(ClusterStatus.NONE);
+
+    edit(withFile("new.dat"));
+
+    assertThat(keptFiles()).isEqualTo(ALL_KEPT);
+  }
+
+  @Test
+  void absentPodDoesNotReturnToTheFileThatItsRestartHasLeft() {
+    restartFirstPod();
+    edit(withFile("third.dat"));
+
+    cluster.without(FIRST).withoutObject(configMap().ref());
+    reconcileRepeatedly();
+
+    assertThat(keptFiles()).containsAllEntriesOf(ALL_BUT_FIRST).doesNotContainEntry(FIRST, KEPT);
   }
 
   @ParameterizedTest

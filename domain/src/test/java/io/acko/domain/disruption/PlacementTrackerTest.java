@@ -257,6 +257,38 @@ class PlacementTrackerTest {
     assertThat(records(cluster).needed().stores()).isEqualTo(isLost ? List.of() : pods(needed));
   }
 
+  @Test
+  void factorThatIsLoweredToTheNumberOfRemainingPodsCountsForThem() {
+    TestCluster cluster = stable(3, 3).without("demo-0-2").withHistoryUpdated();
+    assertThat(records(cluster).couldHoldAllCopies(pods("0 1"))).isFalse();
+
+    cluster.reporting("namespace/test/replication-factor", "2").withHistoryUpdated();
+
+    assertThat(records(cluster).couldHoldAllCopies(pods("0 1"))).isTrue();
+    assertThat(records(cluster).couldHoldAllCopies(pods("0 2"))).isFalse();
+  }
+
+  @Test
+  void serverThatStillRespondsWhileItStopsHasNotReturnedEmpty() {
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.pod("demo-0-2").waitingForOtherServers().terminating();
+
+    cluster.reporting(MIGRATIONS, "7").withHistoryUpdated();
+
+    assertThat(records(cluster).history().placements()).isEqualTo(Placements.of(pods("0 1 2"), 2));
+  }
+
+  @Test
+  void namespaceThatTheSpecDropsKeepsItsHoldersWhileAllServersHaveIt() {
+    TestCluster cluster = stable(3, 2);
+    String other =
+        "{aerospikeConfig: {namespaces: [{name: other, storage-engine: {type: memory, data-size: 1G}}]}}";
+
+    cluster.withUnappliedSpec(PersistentClusters.edited(cluster.spec(), other));
+
+    assertThat(holdersOf(cluster)).isEqualTo(pods("0 1 2"));
+  }
+
   private static List<String> holdersOf(TestCluster cluster) {
     return records(cluster.withHistoryUpdated()).holders();
   }

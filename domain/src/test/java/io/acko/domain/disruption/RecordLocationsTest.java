@@ -54,6 +54,7 @@ import io.acko.domain.status.Refill;
 import io.acko.domain.status.RefillPlan;
 import io.acko.domain.status.RestartReason;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -203,6 +204,58 @@ class RecordLocationsTest {
     migrating(cluster, "A2");
 
     assertThat(departing(cluster)).isEqualTo(pods("2"));
+  }
+
+  @ParameterizedTest(name = "on PVCs: {0}, a loss in {1} after {2}: {3}")
+  @CsvSource({
+    "false,test,PT0S,true",
+    "false,test,-PT1S,false",
+    "false,other,PT0S,false",
+    "true,test,PT0S,false"
+  })
+  void podLeftBehindCountsAfterALossInItsNamespaceWithoutPvcs(
+      boolean onPvcs, String namespace, Duration afterStable, boolean counts) {
+    TestCluster cluster = onPvcs ? stable(4, 2) : TestCluster.stable(4);
+    recovered(cluster.without("demo-0-3"), "A1");
+    Instant time = cluster.safety().lastStable().orElseThrow().since().plus(afterStable);
+    PossibleDataLoss loss =
+        new PossibleDataLoss(
+            List.of(namespace), pods("3"), time, PossibleDataLoss.Kind.STORAGE_LOST);
+
+    cluster.operatorState(cluster.operatorState().withPossibleDataLoss(Optional.of(loss)));
+
+    assertThat(departing(cluster)).isEqualTo(counts ? pods("3") : List.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"READY,true", "NOT_READY,false"})
+  void copiesOnAFailedKubernetesNodeDoNotCount(KubernetesNodeHealth.State node, boolean counts) {
+    TestCluster cluster = stable(3, 2).withNodeState(node, "c");
+    cluster.pod("demo-0-1").on("c").withUnreadySidecar();
+
+    assertThat(DepartingPods.haveCopiesElsewhere(cluster.safety(), pods("0"))).isEqualTo(counts);
+  }
+
+  @Test
+  void neitherANewPodNorARestartedOneHasReturnedEmpty() {
+    TestCluster cluster = stable(3, 2).withSpec(spec(4, 2));
+    replaceWithEmptyPod(cluster, "demo-0-2");
+    migrating(cluster, "A1");
+
+    cluster.addPod("demo-0-3", 0, "A2");
+    cluster.pod("demo-0-1").restartContainer();
+    migrating(cluster, "A2");
+
+    assertThat(records(cluster).holders()).isEqualTo(pods("0 1 2 3"));
+    assertThat(records(cluster).returnedEmpty()).isEqualTo(pods("2"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,false", "2,true"})
+  void singleNodeIsProtectedOnlyIfTheSpecAsksForReplicas(int factor, boolean isProtected) {
+    TestCluster cluster = stable(1, 1).withUnappliedSpec(spec(2, factor));
+
+    assertThat(records(cluster).isProtected()).isEqualTo(isProtected);
   }
 
   @Test
@@ -473,6 +526,24 @@ class RecordLocationsTest {
     cluster.without("demo-0-0");
 
     assertThat(records(cluster).intact()).isEqualTo(pods("1 2"));
+  }
+
+  @Test
+  void serverWhosePvcIsGoneKeepsItsRecordsUntilItStops() {
+    TestCluster cluster = stable(3, 2);
+    loseVolume(cluster, "demo-0-0");
+    assertThat(records(cluster).gone()).isEmpty();
+
+    cluster.pod("demo-0-0").terminating();
+
+    assertThat(records(cluster).gone()).isEqualTo(pods("0"));
+  }
+
+  @Test
+  void removalOfABrokenPodGivesUpNoOtherStore() {
+    TestCluster cluster = scalingDown(/* wasReady= */ false).without("demo-0-1");
+
+    assertThat(records(cluster).gone()).isEqualTo(pods("2"));
   }
 
   @ParameterizedTest

@@ -40,6 +40,20 @@ class TruncationPolicyTest {
   }
 
   @Test
+  void memberWithoutTheSetNeedNotApplyItsTruncation() {
+    truncations("test|a=500", 500);
+    cluster.pod(POD).restartContainer();
+    truncations("test|a=500", 0);
+    assertThat(history().pendingTruncations()).containsExactly(TRUNCATION);
+
+    cluster.reporting(SETS, "ns=test:set=a:truncate_lut=500;");
+    cluster.pod("demo-0-2").responses().set(SETS, "ns=test:set=b:truncate_lut=0;");
+    cluster.reconcile();
+
+    assertThat(history().pendingTruncations()).isEmpty();
+  }
+
+  @Test
   void newerTruncationOfAClientIsNeverReplacedByTheOlderOne() {
     truncations("test|a=500", 500);
     cluster.pod(POD).restartContainer();
