@@ -4,6 +4,7 @@ import static io.acko.domain.disruption.PersistentClusters.MIGRATIONS;
 import static io.acko.domain.disruption.PersistentClusters.edited;
 import static io.acko.domain.disruption.PersistentClusters.migrating;
 import static io.acko.domain.disruption.PersistentClusters.records;
+import static io.acko.domain.disruption.PersistentClusters.replaceWithEmptyPod;
 import static io.acko.domain.disruption.PersistentClusters.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -213,6 +214,18 @@ class EarlierConfigurationsTest {
     migrating(cluster, "A2");
 
     assertThat(keptFiles()).isEqualTo(ALL_BUT_FIRST);
+  }
+
+  @Test
+  void restartedPodKeepsItsFileIfAnotherPodHasReturnedEmptyUnobserved() {
+    edit(withFile("new.dat"));
+    awaitRestart();
+    migrating(cluster.without(FIRST), "A1");
+
+    replaceWithEmptyPod(cluster, LAST);
+    migrating(cluster, "A2");
+
+    assertThat(keptFiles()).containsKey(FIRST);
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.disruption.facts.ReplacementLoss;
 import io.acko.domain.disruption.records.PodStorage;
+import io.acko.domain.disruption.records.RecordLocations;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ConfigHash;
@@ -218,12 +219,15 @@ final class EarlierConfigurationFiles {
   }
 
   private boolean hasOtherHolderFailed(String pod) {
-    return context.safety().records().holders().stream()
+    RecordLocations records = context.safety().records();
+    return records.holders().stream()
         .filter(holder -> !holder.equals(pod))
         .anyMatch(
             holder ->
                 context.observed().node(holder).known().isEmpty()
-                    || !context.safety().records().mayHaveCurrentRecords(holder));
+                    || !records.mayHaveCurrentRecords(holder)
+                    || records.all().stream()
+                        .anyMatch(one -> one.returnedEmpty().contains(holder)));
   }
 
   private String hashOf(ClusterSpec spec) {
