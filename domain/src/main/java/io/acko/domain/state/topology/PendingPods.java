@@ -140,11 +140,12 @@ public final class PendingPods {
               .or(() -> failureOrWait(pod, now));
       first.ifPresent(all::add);
       // A pod shows the end of its last server until it is ready, which must not hide the wait.
-      // That is no warning, because in a crash loop the present run may be only seconds old.
+      // A running container gets no warning, because its server may simply be starting.
       boolean runsAgain = pod.problem().isPresent() && !pod.isFailing();
+      boolean isInit = !runsAgain && pod.server() == ServerContainerState.ABSENT;
       if ((first.isEmpty() || runsAgain) && !mustReachMember(pod)) {
         PeerWait.problem(observed, pod, now)
-            .map(wait -> runsAgain ? wait.withSeverity(Problem.Severity.INFO) : wait)
+            .map(wait -> isInit ? wait : wait.withSeverity(Problem.Severity.INFO))
             .ifPresent(all::add);
       }
     }
