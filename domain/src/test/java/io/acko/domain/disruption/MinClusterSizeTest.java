@@ -6,11 +6,13 @@ import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.facts.MinClusterSize;
+import io.acko.domain.disruption.facts.RequiredMembers;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Reason;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -133,6 +135,17 @@ class MinClusterSizeTest {
     assertThat(MinClusterSize.of(cluster.safety()).corrections(cluster.observed()))
         .isEqualTo(Map.of("demo-0-0", 1));
     assertThat(cluster.safety().revisions().outdated()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 4", "3, 0"})
+  void memberThatWouldRefuseTheValueNeedsAllMembersButOne(String running, int corrected) {
+    TestCluster cluster = stable(Clusters.persistent(4)).reporting(RUNNING_VALUE, running);
+    RequiredMembers required = new RequiredMembers(cluster.podNames(), 4);
+
+    assertThat(new MinClusterSize(5, Optional.of(required)).corrections(cluster.observed()))
+        .hasSize(corrected)
+        .allSatisfy((_, value) -> assertThat(value).isEqualTo(3));
   }
 
   @Test

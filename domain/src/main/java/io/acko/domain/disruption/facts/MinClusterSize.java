@@ -155,7 +155,8 @@ public record MinClusterSize(int size, Optional<RequiredMembers> required) {
   /**
    * Returns the value to send to each running server whose {@code min-cluster-size} is wrong, by
    * pod name. A member refuses a value above the size of its cluster (server 8.1.2), so it gets
-   * that value later.
+   * that value later. Until then it needs all members but one, which protects the records that this
+   * cluster has spread over them.
    */
   public SortedMap<String, Integer> corrections(ObservedCluster observed) {
     SortedMap<String, Integer> corrections = new TreeMap<>();
@@ -171,6 +172,13 @@ public record MinClusterSize(int size, Optional<RequiredMembers> required) {
               || node.membership().size().map(members -> members >= desired).is(true);
       if (desired != running && isAccepted) {
         corrections.put(pod.name(), desired);
+      } else if (desired > running && required.isPresent()) {
+        node.membership()
+            .size()
+            .known()
+            .map(members -> members - 1)
+            .filter(interim -> interim > running)
+            .ifPresent(interim -> corrections.put(pod.name(), interim));
       }
     }
     return corrections;

@@ -109,7 +109,8 @@ class PastFailuresTest {
     "a server that is cut off updates its outdated copy, short, 3009476",
     "a pod that has served alone loses its volume while another copies from it, short, 3010694",
     "a refused drain changed its figures in an idle cluster, routine, 91050250",
-    "a pod starts empty while another new server has not joined yet, short, 93010974"
+    "a pod starts empty while another new server has not joined yet, short, 93010974",
+    "the cluster grows while a required member is cut off, short, 94010759"
   })
   void hasNoViolations(String situation, String profile, long seed) {
     SimulationResult outcome = Simulation.run(Scenario.of(Profile.parse(profile), seed));
