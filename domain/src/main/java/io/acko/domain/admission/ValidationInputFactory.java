@@ -20,8 +20,6 @@ import java.util.TreeSet;
 
 /** Creates the validation input for any document, even if the document is malformed. */
 final class ValidationInputFactory {
-  private static final ClusterSpec NO_CLUSTER = ClusterSpec.read(JsonObject.EMPTY);
-
   private static final ReadResult<JsonObject> NO_TEMPLATE = new ReadResult.NotFound<>();
 
   private ValidationInputFactory() {}
@@ -114,14 +112,15 @@ final class ValidationInputFactory {
       JsonObject object,
       Optional<String> cronError,
       Optional<ValidationInput> before) {
+    ClusterSpec noCluster = ClusterSpec.read(JsonObject.EMPTY);
     return new ValidationInput(
         kind,
         object,
         object,
-        NO_CLUSTER,
+        noCluster,
         names(object),
         NO_TEMPLATE,
-        new ConfigValidator(NO_CLUSTER, List.of()),
+        new ConfigValidator(noCluster, List.of()),
         kind == ValidatedResourceKind.TEMPLATE
             ? TemplateConfigValidator.findings(object.map("spec"))
             : List.of(),

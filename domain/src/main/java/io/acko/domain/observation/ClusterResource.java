@@ -134,11 +134,9 @@ public record ClusterResource(
         .orElseGet(() -> Rack.withDefaults(id));
   }
 
-  /** Returns the last applied spec. It is parsed only if it differs from the current one. */
+  /** Returns the last applied spec. */
   public Optional<ClusterSpec> appliedSpec() {
-    return status
-        .appliedSpec()
-        .map(applied -> applied.equals(spec.document()) ? spec : ClusterSpec.read(applied));
+    return status.appliedSpec().map(spec::version);
   }
 
   /**
@@ -204,7 +202,7 @@ public record ClusterResource(
    * Returns the spec that the user has written, even if this reconcile works with an earlier spec.
    */
   public ClusterSpec requestedSpec() {
-    return withSpec(merged(template)).spec();
+    return spec.version(merged(template));
   }
 
   /**
@@ -237,7 +235,7 @@ public record ClusterResource(
   public ClusterResource withSpec(JsonObject effective) {
     return effective.equals(spec.document())
         ? this
-        : copy(finalizers, annotations, ClusterSpec.read(effective), status, template);
+        : copy(finalizers, annotations, spec.version(effective), status, template);
   }
 
   public ClusterResource withStatus(ClusterStatus other) {
@@ -293,8 +291,7 @@ public record ClusterResource(
 
   /** Returns a copy whose spec has the template's values as defaults. */
   public ClusterResource with(TemplateResolution use) {
-    JsonObject effective = merged(use);
-    ClusterSpec merged = effective.equals(spec.document()) ? spec : ClusterSpec.read(effective);
+    ClusterSpec merged = spec.version(merged(use));
     return copy(finalizers, annotations, merged, withTemplateDefaults(status), use);
   }
 

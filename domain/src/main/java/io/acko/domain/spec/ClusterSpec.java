@@ -2,6 +2,7 @@ package io.acko.domain.spec;
 
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonValue;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ import java.util.TreeSet;
  * @param templateName {@code templateRef.name}
  * @param document the JSON that was parsed, for the template merge, validation, hashing and {@code
  *     status.appliedSpec}; an architecture test limits who may read it
+ * @param derived the results of each {@link SpecFunction} that has been applied to this spec
  */
 public record ClusterSpec(
     int size,
@@ -53,10 +55,14 @@ public record ClusterSpec(
     boolean hasAccessControl,
     boolean skipWorkDirValidate,
     Optional<String> templateName,
-    JsonObject document) {
+    JsonObject document,
+    Memo<SpecFunction<?, ?>, Memo<?, ?>> derived) {
 
   /** The maximum cluster size of Community Edition. */
   public static final int MAX_SIZE = 8;
+
+  private static final SpecFunction<JsonObject, ClusterSpec> VERSION =
+      new SpecFunction<>((spec, other) -> other.equals(spec.document) ? spec : read(other));
 
   public ClusterSpec {
     blockedNodes = Collections.unmodifiableSortedSet(new TreeSet<>(blockedNodes));
@@ -87,7 +93,16 @@ public record ClusterSpec(
         spec.get("aerospikeAccessControl").isPresent(),
         spec.map("validationPolicy").isTrue("skipWorkDirValidate"),
         spec.map("templateRef").nonEmptyText("name"),
-        spec);
+        spec,
+        new Memo<>());
+  }
+
+  /**
+   * Parses another version of this spec, such as the applied one. Each version is parsed once, so
+   * that its readers share what is derived from it.
+   */
+  public ClusterSpec version(JsonObject other) {
+    return VERSION.apply(this, other);
   }
 
   private static Optional<List<MaintenanceWindow>> readWindows(JsonArray windows) {
@@ -185,5 +200,21 @@ public record ClusterSpec(
   /** Returns the desired number of pods of a rack; 0 if the spec does not list the rack. */
   public int sizeOf(int rackId) {
     return rack(rackId).map(rack -> rackSizes().get(racks().indexOf(rack))).orElse(0);
+  }
+
+  /** Compares only the documents, from which all other components follow. */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof ClusterSpec spec && document.equals(spec.document);
+  }
+
+  @Override
+  public int hashCode() {
+    return document.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return "ClusterSpec[" + JsonPrinter.print(document) + "]";
   }
 }

@@ -21,10 +21,13 @@ import io.acko.domain.json.JsonString;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.AccessAddressSource;
 import io.acko.domain.spec.AccessAddressType;
+import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Memo;
 import io.acko.domain.spec.NamespaceSections;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.SpecFunction;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,10 +40,9 @@ import java.util.stream.Stream;
 /**
  * The effective Aerospike configuration of a rack.
  *
- * @param document the cluster's configuration overlaid with the rack's configuration; empty if
- *     neither is set
+ * <p>Racks with the same settings share one instance, which parses and hashes its document once.
  */
-public record ServerConfig(Optional<JsonObject> document) {
+public final class ServerConfig {
   /** The service parameter that sets how many Aerospike nodes are needed to form a cluster. */
   public static final String MIN_CLUSTER_SIZE = "min-cluster-size";
 
@@ -52,16 +54,43 @@ public record ServerConfig(Optional<JsonObject> document) {
    */
   private static final int MAX_MILLIS_BITS = 20;
 
+  private static final SpecFunction<JsonObject, ServerConfig> WITH_OVERRIDES =
+      new SpecFunction<>((spec, overrides) -> overlaid(spec.aerospikeConfig(), overrides));
+
+  /** What the parsed form depends on, besides the document. */
+  private record Cluster(ObjectNames names, ClusterSpec spec) {}
+
+  private final Optional<JsonObject> document;
+  private final JsonObject network;
+  private final Memo<ClusterDefaults, String> hashes = new Memo<>();
+  private final Memo<Cluster, List<ParsedConfigSection>> namespaces = new Memo<>();
+  private final Memo<Cluster, ConfFile> files = new Memo<>();
+
+  /** Creates a configuration from its {@link #document}. */
+  public ServerConfig(Optional<JsonObject> document) {
+    this.document = document;
+    this.network = EffectiveConfig.networkOf(document);
+  }
+
   public static ServerConfig of(ClusterSpec spec, Rack rack) {
-    return of(spec.aerospikeConfig(), rack);
+    return WITH_OVERRIDES.apply(spec, rack.aerospikeConfig());
   }
 
   /** Returns a cluster's configuration overlaid with the rack's. */
   public static ServerConfig of(Optional<JsonObject> own, Rack rack) {
-    return rack.aerospikeConfig().isEmpty()
-        ? new ServerConfig(own)
-        : new ServerConfig(
-            Optional.of(own.orElse(JsonObject.EMPTY).overlaidBy(rack.aerospikeConfig())));
+    return overlaid(own, rack.aerospikeConfig());
+  }
+
+  private static ServerConfig overlaid(Optional<JsonObject> own, JsonObject overrides) {
+    return new ServerConfig(
+        overrides.isEmpty()
+            ? own
+            : Optional.of(own.orElse(JsonObject.EMPTY).overlaidBy(overrides)));
+  }
+
+  /** Returns the cluster's configuration overlaid with the rack's; empty if neither is set. */
+  public Optional<JsonObject> document() {
+    return document;
   }
 
   /** Returns the configuration of each rack of the spec. */
@@ -79,8 +108,12 @@ public record ServerConfig(Optional<JsonObject> document) {
    * its pods already have.
    */
   public String hash(ObjectNames names) {
+    return hashes.get(names.defaults(), this::digest);
+  }
+
+  private String digest(ClusterDefaults defaults) {
     return document
-        .map(config -> names.defaults().isFromGoOperator() ? config : withoutMinClusterSize(config))
+        .map(config -> defaults.isFromGoOperator() ? config : withoutMinClusterSize(config))
         .map(JsonDigest::of)
         .orElse("");
   }
@@ -213,8 +246,12 @@ public record ServerConfig(Optional<JsonObject> document) {
 
   /** Parses the namespaces as {@link #validate} does, at a fraction of its cost. */
   public List<ParsedConfigSection> namespaces(ObjectNames names, ClusterSpec spec) {
-    ParameterTable table = table(spec);
-    return ConfigValidationResult.namespaces(effective(names, table), table);
+    return namespaces.get(
+        new Cluster(names, spec),
+        _ -> {
+          ParameterTable table = table(spec);
+          return ConfigValidationResult.namespaces(effective(names, table), table);
+        });
   }
 
   /** Returns the values that a server should report when it runs with this configuration. */
@@ -264,8 +301,9 @@ public record ServerConfig(Optional<JsonObject> document) {
    * or node id.
    */
   public ConfFile withoutSeeds(ObjectNames names, ClusterSpec spec) {
-    return withConsoleLog(
-        conf(names, spec, config -> withOneHostAddress(withAddresses(config, spec), names, spec)));
+    UnaryOperator<JsonObject> added =
+        config -> withOneHostAddress(withAddresses(config, spec), names, spec);
+    return files.get(new Cluster(names, spec), _ -> withConsoleLog(conf(names, spec, added)));
   }
 
   /**
@@ -395,7 +433,7 @@ public record ServerConfig(Optional<JsonObject> document) {
    * their ports and addresses from this section.
    */
   private JsonObject network() {
-    return EffectiveConfig.networkOf(document);
+    return network;
   }
 
   private JsonObject withAddresses(JsonObject config, ClusterSpec spec) {
@@ -409,5 +447,20 @@ public record ServerConfig(Optional<JsonObject> document) {
       }
     }
     return config.with("network", config.map("network").with("service", advertising));
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof ServerConfig config && document.equals(config.document);
+  }
+
+  @Override
+  public int hashCode() {
+    return document.hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return "ServerConfig[document=" + document + "]";
   }
 }

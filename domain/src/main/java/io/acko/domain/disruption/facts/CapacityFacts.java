@@ -328,7 +328,7 @@ public final class CapacityFacts {
    */
   private boolean isEdited(Rack rack) {
     Optional<ClusterSpec> inEffect =
-        context.observed().status().lastValidSpec().map(ClusterSpec::read);
+        context.observed().status().lastValidSpec().map(context.spec()::version);
     if (inEffect.isEmpty() || inEffect.get().rack(rack.id()).isEmpty()) {
       return true;
     }

@@ -10,7 +10,6 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedStorageUsage;
-import io.acko.domain.spec.ClusterSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -177,7 +176,7 @@ public final class FullNodes {
   private static boolean addsMemory(SafetyContext context, Node node) {
     JsonObject desired = context.spec().document();
     JsonObject applied = context.observed().status().appliedSpec().orElse(desired);
-    double limit = NodeMemory.limitIn(ClusterSpec.read(applied));
+    double limit = NodeMemory.limitIn(context.spec().version(applied));
     if (limit > 0 && NodeMemory.limitIn(context.spec()) > limit && !node.namespace().isFull()) {
       return true;
     }

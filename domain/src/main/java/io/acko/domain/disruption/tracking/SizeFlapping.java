@@ -2,7 +2,6 @@ package io.acko.domain.disruption.tracking;
 
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.ClusterResource;
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,7 +50,7 @@ public final class SizeFlapping {
         && resource
             .status()
             .lastValidSpec()
-            .filter(before -> ClusterSpec.read(before).size() < resource.spec().size())
+            .filter(before -> resource.spec().version(before).size() < resource.spec().size())
             .isPresent();
   }
 

@@ -162,7 +162,7 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
         .resource()
         .status()
         .lastValidSpec()
-        .map(ClusterSpec::read)
+        .map(context.spec()::version)
         .orElse(context.spec());
   }
 }

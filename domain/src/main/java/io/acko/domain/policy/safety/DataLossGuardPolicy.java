@@ -155,7 +155,7 @@ public final class DataLossGuardPolicy implements ReconcilePolicy {
         .resource()
         .status()
         .lastValidSpec()
-        .map(ClusterSpec::read)
+        .map(context.spec()::version)
         .map(ReplicationFactors::of);
   }
 

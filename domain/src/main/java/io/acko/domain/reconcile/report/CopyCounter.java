@@ -71,7 +71,7 @@ final class CopyCounter {
     if (stable.isEmpty() || input.operatorState().hibernation().isPresent()) {
       return all;
     }
-    CopyCounter counter = new CopyCounter(input, applied.map(ClusterSpec::read));
+    CopyCounter counter = new CopyCounter(input, applied.map(input.observed().spec()::version));
     Set<String> namespaces = new TreeSet<>(stable.get().replicas().keySet());
     counter
         .servers

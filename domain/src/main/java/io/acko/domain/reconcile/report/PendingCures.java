@@ -123,7 +123,7 @@ final class PendingCures {
         observed
             .status()
             .lastValidSpec()
-            .map(ClusterSpec::read)
+            .map(observed.spec()::version)
             .filter(spec -> PodFailures.hasRevision(pod, spec, observed.names()))
             .or(observed.resource()::appliedSpec)
             .orElse(requested);

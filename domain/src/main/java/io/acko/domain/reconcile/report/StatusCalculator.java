@@ -176,7 +176,7 @@ public final class StatusCalculator {
             before
                 .acceptedSpec()
                 .filter(one -> !one.equals(spec.document()))
-                .map(ClusterSpec::read)
+                .map(spec::version)
                 .stream())
         // Skip a candidate whose configuration the status records already.
         .filter(one -> !one.aerospikeConfig().equals(before.aerospikeConfig()))

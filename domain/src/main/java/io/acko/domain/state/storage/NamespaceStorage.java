@@ -13,6 +13,7 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.SpecFunction;
 import io.acko.domain.spec.Storage;
 import io.acko.domain.spec.VolumeSource;
 import java.math.BigInteger;
@@ -38,12 +39,29 @@ public record NamespaceStorage(
     boolean startsEmpty,
     boolean deletedOnRestart) {
 
+  private record InRack(Rack rack, ObjectNames names) {}
+
+  private static final SpecFunction<InRack, List<NamespaceStorage>> OF_RACK =
+      new SpecFunction<>((spec, in) -> parse(spec, in.rack(), in.names()));
+
+  private static final SpecFunction<ObjectNames, List<NamespaceStorage>> OF_ALL_RACKS =
+      new SpecFunction<>(
+          (spec, names) ->
+              spec.racks().stream()
+                  .flatMap(rack -> of(spec, rack, names).stream())
+                  .distinct()
+                  .toList());
+
   public NamespaceStorage {
     files = List.copyOf(files);
   }
 
   /** Returns the storage of each namespace of a rack. */
   public static List<NamespaceStorage> of(ClusterSpec spec, Rack rack, ObjectNames names) {
+    return OF_RACK.apply(spec, new InRack(rack, names));
+  }
+
+  private static List<NamespaceStorage> parse(ClusterSpec spec, Rack rack, ObjectNames names) {
     return ServerConfig.of(spec, rack).namespaces(names, spec).stream()
         .map(namespace -> of(namespace, spec, rack))
         .toList();
@@ -51,7 +69,7 @@ public record NamespaceStorage(
 
   /** Returns the storage of each namespace in each rack. */
   public static Stream<NamespaceStorage> of(ClusterSpec spec, ObjectNames names) {
-    return spec.racks().stream().flatMap(rack -> of(spec, rack, names).stream()).distinct();
+    return OF_ALL_RACKS.apply(spec, names).stream();
   }
 
   /**

@@ -141,7 +141,8 @@ public final class HibernatedSpec {
     if (copy.isEmpty() || (status.appliedSpec().isPresent() && !topology.pods().isEmpty())) {
       return observed;
     }
-    HibernationState hibernation = stateOf(ClusterSpec.read(copy.get()), observed.names(), now);
+    HibernationState hibernation =
+        stateOf(observed.spec().version(copy.get()), observed.names(), now);
     ClusterStatus.Builder restored =
         status.toBuilder()
             .appliedSpec(copy)

@@ -10,6 +10,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.MonitoringSettings;
 import io.acko.domain.spec.NetworkSettings;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.SpecFunction;
 import io.acko.domain.spec.Volume;
 import io.acko.domain.spec.VolumeMount;
 import io.acko.domain.spec.VolumeSource;
@@ -85,10 +86,16 @@ public final class PodSpecHash {
                   .flatMap(field -> inEachStorage("volumes." + field).stream()))
           .toList();
 
+  private static final SpecFunction<Rack, String> DIGEST = new SpecFunction<>(PodSpecHash::compute);
+
   private PodSpecHash() {}
 
   /** The pod spec hash of a rack. */
   public static String digest(ClusterSpec spec, Rack rack) {
+    return DIGEST.apply(spec, rack);
+  }
+
+  private static String compute(ClusterSpec spec, Rack rack) {
     JsonObjectBuilder inputs = JsonObject.build();
     INPUTS.forEach(input -> inputs.putUnlessEmpty(input.key(), input.value().apply(spec, rack)));
     return JsonDigest.of(inputs.build());
