@@ -28,6 +28,12 @@ public final class SurplusScript {
   /** A pod stops waiting once this many questions in a row have got no response. */
   public static final int MAX_SILENCES = 3;
 
+  /**
+   * A pod stops waiting after about this many questions, one second apart, to which each other
+   * server has answered that it is stable but lacks replicas. No migration would change that.
+   */
+  private static final int MAX_SHORTFALLS = 3;
+
   /** Exists while the pod waits for the proof. */
   static final String WAITING_FILE = PersistedKey.AWAITING_COPIES.key();
 
@@ -105,6 +111,7 @@ public final class SurplusScript {
                   Map.entry("LAST_MINIMUM_FILE", PersistedKey.LAST_MINIMUM.key()),
                   Map.entry("UNWATCHED_KEY", StartupFiles.UNWATCHED_PODS),
                   Map.entry("MAX_SILENCES", MAX_SILENCES),
+                  Map.entry("MAX_SHORTFALLS", MAX_SHORTFALLS),
                   Map.entry("MARGIN_PERCENT", MARGIN_PERCENT),
                   Map.entry("QUERY_SECONDS", QUERY_TIMEOUT.toSeconds()),
                   Map.entry("LATER_SECONDS", LATER_START.toSeconds()),

@@ -3,6 +3,7 @@ package io.acko.domain.observation;
 import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -74,9 +75,16 @@ public record ObservedCluster(
     return kubernetes.unwatched();
   }
 
+  /** Returns the entries of a rack's ConfigMap, or none if it does not exist. */
+  public JsonObject configMapData(int rack) {
+    return object(names().configMap(rack))
+        .map(map -> map.body().map("data"))
+        .orElse(JsonObject.EMPTY);
+  }
+
   /** Returns an entry of a rack's ConfigMap. */
   public Optional<String> configMapEntry(int rack, String key) {
-    return object(names().configMap(rack)).flatMap(map -> map.body().text("data", key));
+    return configMapData(rack).text(key);
   }
 
   /** Returns the cluster's objects other than pods. */

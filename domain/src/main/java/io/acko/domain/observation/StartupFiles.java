@@ -64,14 +64,14 @@ public final class StartupFiles {
    * being one of those members. A member that starts without its data adds 1 too, until it has
    * received its records.
    *
-   * <p>Without this entry, a server starts only if it reaches another of its mesh seeds, or finds
-   * all of them stopped. It would otherwise serve a cluster of its own beside the real one.
+   * <p>A server that no minimum keeps from serving alone {@link #looksForPeers looks for its
+   * peers}.
    */
   public static final String MIN_CLUSTER_SIZE = PersistedKey.MIN_CLUSTER_SIZE.key();
 
   /**
    * One line per pod that a starting server counts as stopped, although that pod does not refuse
-   * connections: its name. Present only without {@link #MIN_CLUSTER_SIZE}.
+   * connections: its name. Present only if a server {@link #looksForPeers}.
    */
   public static final String LOST_PODS = PersistedKey.LOST_PODS.key();
 
@@ -137,6 +137,17 @@ public final class StartupFiles {
    */
   public static Optional<Integer> number(JsonObject data, String key) {
     return data.text(key).filter(text -> text.matches("[1-9]")).map(Integer::valueOf);
+  }
+
+  /**
+   * Returns whether a server starts only if it reaches another of its mesh seeds, or finds all of
+   * them stopped. It would otherwise serve a cluster of its own beside the real one. That applies
+   * without a minimum, and with a calculated minimum of 1, as for two pods with two replicas. A 1
+   * in the spec ends the wait.
+   */
+  public static boolean looksForPeers(JsonObject data) {
+    return !data.has(MIN_CLUSTER_SIZE)
+        || (data.has(REQUIRED_MEMBERS) && number(data, MIN_CLUSTER_SIZE).equals(Optional.of(1)));
   }
 
   /** Returns the names of the pods in {@link #MEMBERS}. */

@@ -135,7 +135,7 @@ public record ClusterDefaults(
   }
 
   /** Returns whether a pod reports missing data files even where no minimum is calculated. */
-  public boolean protectsStoredRecords() {
+  public boolean reportsMissingFiles() {
     return version >= FIRST;
   }
 }

@@ -71,8 +71,8 @@ until reaches_cluster; do
   SECONDS=0
 done
 
-# Without a minimum, a server that finds no other server forms a cluster of its own. So it starts
-# only if another server answers, or if none runs. Sets $obstacle otherwise.
+# Without a minimum above 1, a server that finds no other server forms a cluster of its own. So it
+# starts only if another server answers, or if none runs. Sets $obstacle otherwise.
 # peer_state HOST PORT: opening a UDP socket resolves the name, and sends nothing.
 peer_state() {
   # shellcheck disable=SC2016 # as arguments, the names cannot be taken for commands
@@ -86,7 +86,10 @@ peer_state() {
 }
 may_start() {
   local key host port self='' peers=() states silent
-  [ ! -s /configmap/__MINIMUM_KEY__ ] || return 0
+  if [ -s /configmap/__MINIMUM_KEY__ ]; then
+    # A 1 without required members is the user's own value.
+    [[ -s /configmap/__REQUIRED_KEY__ && $(< /configmap/__MINIMUM_KEY__) == 1 ]] || return 0
+  fi
   while read -r key host port _; do
     [[ $key == mesh-seed-address-port ]] || continue
     if [[ ${host%%.*} == "${POD_NAME:-}" ]]; then self=$host; else peers+=("$host/$port"); fi

@@ -1,7 +1,7 @@
 # A replica applies a delete without comparing times (replica_write.c). If the delete arrives after
 # the next write of its key, only the master has that record. The master counts such deletes, because
 # they time out or are sent again. It then keeps its records at its next start, which fills the replica.
-declare -A counts=() late_at=() write_deleted_at=()
+declare -A counts=() late_at=() write_deleted_at=() unnoted=() witness_before=()
 changed_at=0
 # The note is beside each file, because an edit can change their order.
 has_late_deletes() {
@@ -31,19 +31,22 @@ has_new_late_deletes() {
     is_recent "${write_deleted_at[$namespace]}" && late=1
   has_risen '_delete_timeout|_delete_repl_write' || [[ $late ]]
 }
-# Deletes also time out when a member leaves or this server is cut off. Those are harmless, because
-# the server that has missed them is filled again.
+# The note is written at once, because the pod can stop at any moment.
 check_late_deletes() {
-  if has_new_late_deletes && ! is_recent "$changed_at"; then
-    late_at[$namespace]=${late_at[$namespace]:-$SECONDS}
+  local witness
+  if has_new_late_deletes && ! is_recent "$changed_at" && ! has_late_deletes; then
+    read_witness "$first"
+    witness_before[$namespace]=$witness late_at[$namespace]=$SECONDS unnoted[$namespace]=1
   fi
-  local since=${late_at[$namespace]}
-  [[ $since ]] || return 0
-  if ((changed_at >= since)); then
-    late_at[$namespace]=
-  elif ! is_recent "$since"; then
-    store_beside_each_file "$POD_NAME $seen late-deletes" && late_at[$namespace]=
-  fi
+  [[ ${unnoted[$namespace]} ]] || return 0
+  store_beside_each_file "$POD_NAME $seen late-deletes" && unnoted[$namespace]=
+}
+# Deletes also time out just before a member leaves or this server is cut off. Those are harmless,
+# because the server that has missed them is filled again.
+withdraw_late_deletes() {
+  is_recent "${late_at[$namespace]}" || return 0
+  late_at[$namespace]='' unnoted[$namespace]='' can_write_alone[$namespace]=''
+  store_beside_each_file '' && store_witness "${witness_before[$namespace]}"
 }
 has_member_of_old_cluster() {
   local name host

@@ -51,9 +51,9 @@ if [ -n "$unfilled_path" ]; then
 fi 2>/dev/null
 trap 'exit 143' TERM INT
 # The cluster may have recovered without this pod since its init container ran. Its records are then
-# outdated, so it waits for the members like a pod without records. Without a minimum, every pod
-# looks for its peers.
-needs_peer() { [ ! -s /configmap/__MINIMUM_KEY__ ] && grep -qs mesh-seed-address-port /configmap/aerospike.conf; }
+# outdated, so it waits for the members like a pod without records. Without a minimum above 1, every
+# pod looks for the other servers.
+needs_peer() { ! grep -qsx '[2-9]' /configmap/__MINIMUM_KEY__ && grep -qs mesh-seed-address-port /configmap/aerospike.conf; }
 if [ -n "$missing" ] || { [ -e /configmap/__MEMBERS_KEY__ ] && ! is_member; } || needs_peer; then
   reason=outdated
   if [ -n "$missing" ]; then reason=emptied; fi

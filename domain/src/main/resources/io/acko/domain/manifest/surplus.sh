@@ -33,7 +33,7 @@ connect_locally() { connect 127.0.0.1 "${__ADMIN_PORT_VARIABLE__:-$__SERVICE_POR
 # get VARIABLE NAME [PATTERN]: takes a field of the last response.
 get() { [[ ";$value;" =~ \;$2=${3:-$number}\; ]] && printf -v "$1" %s "${BASH_REMATCH[1]}"; }
 commits() { [[ ";$value;" == *";write-commit-level-override=$1;"* ]]; }
-read_key() { info "cluster-stable:ignore-migrations=$1" && [[ $value =~ $formed ]]; }
+is_stable() { info cluster-stable:ignore-migrations=false && [[ $value =~ $formed ]]; }
 
 # Sets $state if the namespace lacks room or still migrates, and adds it to $replicated if every
 # node has it and each of its writes has all replicas.
@@ -170,26 +170,29 @@ check_acknowledgements() {
 sync_files() { (sleep 2; for path in $paths; do sync "$path"; done) 3>&- & }
 unmark() { for path in $paths; do rm -f -- "$path"__EMPTIED_SUFFIX__; done; }
 watch() {
-  local minimum noted='' synced='' seen='' attempts=0
+  local minimum noted='' synced='' attempts=1
   local -A can_write_alone=()
   connect_locally || return
   # The server opens its port after it has written the headers of its files.
   each_namespace unmark
   while info get-config:context=service && get minimum min-cluster-size; do
     [[ $minimum == "$noted" ]] || { echo "$minimum" > __LAST_MINIMUM_FILE__ && noted=$minimum; }
-    # A server without a cluster accepts no new writes, so its witness stays.
-    if ! read_key true; then
+    info cluster-stable:ignore-migrations=true || return
+    if [[ $value != "$seen" ]]; then
       changed_at=$SECONDS
-    elif [[ $value != "$seen" ]]; then
-      each_namespace leave_cluster "$seen" "$value"
-      seen=$value attempts=1 changed_at=$SECONDS
+      each_namespace withdraw_late_deletes
+      # A server without a cluster accepts no new writes, so its witness stays.
+      if [[ $value =~ $formed ]]; then
+        each_namespace leave_cluster "$seen" "$value"
+        seen=$value attempts=1
+      fi
     fi
     each_namespace check_acknowledgements
-    if [[ $synced != "$seen" ]] && read_key false; then
+    if [[ $synced != "$seen" ]] && is_stable; then
       synced=$seen
       each_namespace sync_files
     fi
-    if ((attempts > 0 && minimum >= 2)) && read_key false &&
+    if ((attempts > 0 && minimum >= 2)) && is_stable &&
       ((attempts++ < 10 || attempts % 30 == 0)) && (record); then
       attempts=0
     fi
@@ -231,9 +234,14 @@ examine() {
     why="the cluster of $host has changed again"
     ((size == old_size - 1 && generation == was + 1)) && [[ ${agreed:-$key} == "$key" ]] || return 2
     agreed=$key
-    # The namespace shows the new cluster a moment later than the node.
-    [[ $state == stable && " $replicated " == *" $namespace=$factor "* &&
-      " $replicated " != *" $namespace=fresh "* ]] || result=1
+    if [[ $state != stable ]]; then
+      result=1
+    elif [[ " $replicated " != *" $namespace=$factor "* || " $replicated " == *" $namespace=fresh "* ]]; then
+      # The namespace shows the new cluster a moment later than the node, but not seconds later.
+      why="$host is stable, but does not show $factor replicas of every partition"
+      ((++shortfalls < __MAX_SHORTFALLS__ * ${#members[@]})) || return 2
+      result=1
+    fi
   done
   return "$result"
 }
@@ -243,7 +251,7 @@ is_allowed() {
 }
 # The servers also look stable for some milliseconds after a change, so the proof must repeat.
 await_proof() {
-  local pod old_key old_size factors factor members=() proofs=0 earlier='' since=$SECONDS silences=0 total agreed
+  local pod old_key old_size factors factor members=() proofs=0 earlier='' since=$SECONDS silences=0 shortfalls=0 total agreed
   why="the witness is damaged"
   { read -r pod old_key old_size factors && mapfile -t members; } < <(printf '%s\n' "$witness") &&
     [[ $pod == "$POD_NAME" && $old_size == [3-9] ]] && ((${#members[@]} == old_size - 1)) || return
@@ -346,7 +354,7 @@ read_files
 [[ ${files[*]} == */* ]] || exit 0
 case $0 in
   watch)
-    watcher=$BASHPID
+    watcher=$BASHPID seen=''
     while sleep 1 && kill -0 "$watcher"; do guard; done &
     while sleep 1; do watch; done ;;
   record) record ;;

@@ -76,6 +76,18 @@ class PeerWaitTest {
     assertThat(stored.observed().configMapEntry(0, StartupFiles.LOST_PODS)).isEmpty();
   }
 
+  @Test
+  void calculatedMinimumOfOneDoesNotEndTheWait() {
+    TestCluster pair = TestCluster.stable(Clusters.persistent(2)).withPvcs();
+    pair.pod("demo-0-1").server(ServerContainerState.UNKNOWN).unreachable();
+
+    pair.reconcile();
+
+    assertThat(pair.observed().configMapEntry(0, StartupFiles.MIN_CLUSTER_SIZE)).contains("1");
+    assertThat(StartupFiles.looksForPeers(pair.observed().configMapData(0))).isTrue();
+    assertThat(pair.observed().configMapEntry(0, StartupFiles.LOST_PODS)).contains("demo-0-1\n");
+  }
+
   @ParameterizedTest(name = "paused: {0}")
   @ValueSource(booleans = {false, true})
   void valueInTheSpecEndsTheWait(boolean paused) {

@@ -292,16 +292,18 @@ class InitContainerScriptTest {
           only pod                   | 127..none | ''             |                    |
           no DNS                     | 127..none | absent absent  |                    | DNS does not resolve 127..none
           no DNS, but a minimum      | 127..none | absent absent  | min-cluster-size=1 |
+          no DNS, a calculated 1     | 127..none | absent         | min-cluster-size=1 required-members=1 | DNS does not resolve
+          no DNS, a calculated 2     | 127..none | absent absent  | min-cluster-size=2 required-members=2 |
           no DNS, and a lost peer    | 127..none | absent         | lost-pods=demo-0-2 | DNS does not resolve
           a peer may run             | 127.0.0.1 | stopped silent | lost-pods=demo-0-2 | refuse connections: localhost;
           that peer's machine failed | 127.0.0.1 | stopped silent | lost-pods=localhost |
           """)
   void serverStartsOnlyIfItReachesAPeerOrNoneRuns(
-      String name, String self, String peers, String entry, String obstacle)
+      String name, String self, String peers, String entries, String obstacle)
       throws IOException, InterruptedException {
     // With this file, the script ends instead of waiting.
     Files.writeString(directory.resolve("boot_id"), "1");
-    if (entry != null) {
+    for (String entry : entries == null ? new String[0] : entries.split(" ", -1)) {
       String[] parts = entry.split("=", 2);
       Files.writeString(directory.resolve("in-" + parts[0]), parts[1] + "\n");
     }

@@ -392,6 +392,7 @@ class SurplusScriptTest {
       nodes.getFirst().awaitRounds(3);
       nodes.getFirst().set(counter);
       awaitWitness(false);
+      nodes.getFirst().awaitRounds(3);
       nodes.forEach(node -> node.set("cluster_key=A1"));
       nodes.getFirst().awaitRounds(2);
     } finally {
@@ -405,6 +406,33 @@ class SurplusScriptTest {
 
     assertThat(decide()).isEqualTo("keeps");
     assertThat(storedWitness()).doesNotContain("late-deletes");
+  }
+
+  @Test
+  @Tag("full")
+  void keepsTheRecordsIfTheServerStopsRightAfterALateDelete() throws Exception {
+    edit = script -> script.replace("is_recent \"$changed_at\"", "false");
+    Process watch = start("watch");
+    try {
+      awaitWitness(true);
+      nodes.getFirst().set("client_delete_timeout=1");
+      nodes.getFirst().awaitRounds(2);
+    } finally {
+      stop(watch);
+    }
+    nodes.forEach(node -> node.set(WITHOUT_POD));
+
+    assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"migrate_fresh_partitions=1", "effective_replication_factor=1"})
+  void stopsWaitingSoonIfTheOthersAreStableWithoutAllReplicas(String state) throws Exception {
+    leave();
+    nodes.forEach(node -> node.set(state));
+    edit = script -> script.replace("else sleep 1", "elif ((++rounds == 5)); then exit " + WAITS);
+
+    assertThat(decide()).isEqualTo("keeps");
   }
 
   @Test

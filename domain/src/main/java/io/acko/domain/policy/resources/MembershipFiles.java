@@ -72,9 +72,10 @@ final class MembershipFiles {
     JsonObject entries =
         size.overlaidBy(requirement(required)).overlaidBy(requiredPaths(rack, kept));
     // No other pod has copies that an empty server could replace, so the pod need not wait.
-    return hasHistory() && isOnlyPod(required)
-        ? entries.without(StartupFiles.REQUIRED_MEMBERS)
-        : entries;
+    if (hasHistory() && isOnlyPod(required)) {
+      return entries.without(StartupFiles.REQUIRED_MEMBERS);
+    }
+    return StartupFiles.looksForPeers(entries) ? entries.overlaidBy(lostPods()) : entries;
   }
 
   /** Returns whether the user asks for the value 1, even in a spec that cannot be applied. */
@@ -137,7 +138,7 @@ final class MembershipFiles {
         lastMembers(rack).stream().filter(ConfigMapSteps.existingPods(context)::contains).toList();
     boolean addsPods = !members.containsAll(lastPodOfEachRack());
     JsonObject paths =
-        context.names().defaults().protectsStoredRecords()
+        context.names().defaults().reportsMissingFiles()
             ? requiredPaths(rack, keptNamespaces())
             : JsonObject.EMPTY;
     boolean listsMembers =

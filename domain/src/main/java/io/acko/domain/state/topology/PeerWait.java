@@ -12,8 +12,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Describes the wait of a starting server for its peers, in a cluster without a minimum size. The
- * pod's scripts do the waiting; see {@link StartupFiles#MIN_CLUSTER_SIZE}.
+ * Describes the wait of a starting server for its peers, in a cluster where it could serve alone.
+ * The pod's scripts do the waiting; see {@link StartupFiles#looksForPeers}.
  */
 final class PeerWait {
   /** What the pod needs before it starts its server. */
@@ -29,7 +29,7 @@ final class PeerWait {
         observed.configMapEntry(pod.rack(), StartupFiles.KUBERNETES_NAMESPACE).isPresent()
             && (pod.server() == ServerContainerState.ABSENT || pod.containers().hasSurplusScript());
     return hasScript
-        && observed.configMapEntry(pod.rack(), StartupFiles.MIN_CLUSTER_SIZE).isEmpty()
+        && StartupFiles.looksForPeers(observed.configMapData(pod.rack()))
         && RackTopology.of(observed).pods().size() > 1;
   }
 

@@ -214,7 +214,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   /** Returns false while a server without a minimum could form a cluster beside the real one. */
   private boolean hasFoundPeers(StoredObject pod, JsonObject configMap) {
-    if (configMap.has(StartupFiles.MIN_CLUSTER_SIZE)
+    if (!StartupFiles.looksForPeers(configMap)
         || !configMap.has(StartupFiles.KUBERNETES_NAMESPACE)) {
       return true;
     }

@@ -358,10 +358,13 @@ final class SurplusGate implements MeshListener {
         || Member.of(server).generation() != member.generation() + 1) {
       return Proof.IMPOSSIBLE;
     }
+    if (!isStable) {
+      return Proof.PENDING;
+    }
     return holdsReplicas(server, size, namespace, witness.factor())
             && report(server, namespace, "migrate_fresh_partitions") == 0
         ? Proof.GIVEN
-        : Proof.PENDING;
+        : Proof.IMPOSSIBLE;
   }
 
   /** The script asks the pod, and sees from the uptime that another server responds. */
