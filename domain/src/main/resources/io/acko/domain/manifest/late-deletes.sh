@@ -17,8 +17,8 @@ store_beside_each_file() {
 # has_risen PATTERN: whether a counter of the last response has changed whose name ends like that.
 has_risen() {
   local now='' rest=$value key="$namespace $1"
-  while [[ $rest =~ ($1)=([1-9][0-9]*) ]]; do
-    now+="${BASH_REMATCH[2]} " rest=${rest#*"${BASH_REMATCH[0]}"}
+  while [[ $rest =~ ($1)=([1-9][0-9]*)(.*) ]]; do
+    now+="${BASH_REMATCH[2]} " rest=${BASH_REMATCH[3]}
   done
   [[ $now != "${counts[$key]}" ]] && counts[$key]=$now
 }

@@ -29,7 +29,10 @@ set -f
 
 say() { echo "aerospike-surplus: $*"; }
 connect() { exec 3<>"/dev/tcp/$1/$2"; } 2>/dev/null
-connect_locally() { connect 127.0.0.1 "${__ADMIN_PORT_VARIABLE__:-$__SERVICE_PORT_VARIABLE__}"; }
+connect_locally() {
+  is_local=1
+  connect 127.0.0.1 "${__ADMIN_PORT_VARIABLE__:-$__SERVICE_PORT_VARIABLE__}"
+}
 # get VARIABLE NAME [PATTERN]: takes a field of the last response.
 get() { [[ ";$value;" =~ \;$2=${3:-$number}\; ]] && printf -v "$1" %s "${BASH_REMATCH[1]}"; }
 commits() { [[ ";$value;" == *";write-commit-level-override=$1;"* ]]; }
