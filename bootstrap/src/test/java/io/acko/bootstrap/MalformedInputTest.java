@@ -40,7 +40,7 @@ class MalformedInputTest {
         "{apiVersion: v1, kind: List, items: [5]} | <stdin>:1: ",
         "- a                                   | <stdin>:1: the document is not an object but a list",
         "{kind: A, kind: B}                    | found duplicate key kind",
-        "&a {x: *a}                            | nested too deeply or contains a recursive alias",
+        "&a {x: *a}                            | <stdin>:1: the alias *a is inside its own anchor",
       })
   void reportsInvalidInputInOneLine(String text, String reported) {
     CliRunner.Result result = new CliRunner().withStdin(text).run("validate", "-f", "-");

@@ -15,6 +15,9 @@ public final class ConfParser {
   private static final Pattern LINE_END = Pattern.compile("\r?\n");
   private static final Pattern BLANKS = Pattern.compile("\\s+");
 
+  /** Protects the code that walks the tree recursively. The server accepts fewer than 8 levels. */
+  private static final int MAX_DEPTH = 64;
+
   private final Deque<Open> open = new ArrayDeque<>();
 
   private ConfParser() {
@@ -56,6 +59,9 @@ public final class ConfParser {
       return "unknown config parameter name '" + BLANKS.split(bare, 2)[0] + "'";
     }
     List<String> values = rest.subList(0, Math.min(rest.size(), ConfTokens.MAX_VALUES));
+    if (opens && open.size() > MAX_DEPTH) {
+      return "sections are nested more than " + MAX_DEPTH + " levels deep, so a '}' may be missing";
+    }
     if (opens) {
       open.push(new Open(words[0], values, new ArrayList<>()));
     } else {

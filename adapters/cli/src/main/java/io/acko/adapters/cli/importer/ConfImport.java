@@ -74,7 +74,7 @@ public record ConfImport(JsonObject cluster, List<Note> notes) {
             .with("metadata", JsonObject.of("name", options.name()))
             .with("spec", spec);
 
-    ParsedResource printed = new ParsedResource("", cluster, new LineIndex(Map.of()));
+    ParsedResource printed = new ParsedResource("", cluster, LineIndex.NONE);
     new OfflineValidator(List.of())
         .validate(printed, ValidatedResourceKind.CLUSTER, Optional.empty()).problems().stream()
             .map(one -> note(lineOf(one.path(), lines), one))

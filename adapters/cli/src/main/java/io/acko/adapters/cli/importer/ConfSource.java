@@ -24,7 +24,7 @@ public record ConfSource(String name, String text, ConfImport.Options options, L
    * aerospike.conf has none of them.
    */
   private static final Pattern YAML =
-      Pattern.compile("(?m)^(---|(- )?[\\w\"'.-]+:)(\\s|$)|^\\{\\s*[\\w\"]+\\s*:");
+      Pattern.compile("(?m)^(---|(- )?[\\w\"'.-]+:)(\\s|$)|^\uFEFF?\\{\\s*[\\w\"]+\\s*:");
 
   /**
    * Finds the configuration in the contents of a file.
@@ -33,11 +33,13 @@ public record ConfSource(String name, String text, ConfImport.Options options, L
    */
   public static ConfSource of(String file, String contents, ConfImport.Options given) {
     if (!YAML.matcher(contents).find()) {
+      ConfText.requireImportable(file, contents);
       return new ConfSource(file, contents, given, List.of());
     }
     List<ParsedResource> documents = documents(file, contents);
     List<EmbeddedConf> copies = copiesOfOnlyConf(file, documents);
     EmbeddedConf conf = copies.getFirst();
+    ConfText.requireImportable(file + ": " + conf.description(), conf.text());
     OldDeployment old = OldDeployment.of(copies, documents);
     List<String> notes = new ArrayList<>(old.notes(given));
     String origin = "read from " + conf.description();

@@ -35,6 +35,7 @@ final class ConfTranslator {
     this.replicas = new Replicas(root, options.size(), editor);
     applyRules(root, "");
     Placeholders.reject(root, editor);
+    ConfText.rejectInvalidBytes(root, editor);
     if (!root.has("namespace")) {
       editor.reject(
           "the file has no namespace; import the complete aerospike.conf of the old server");

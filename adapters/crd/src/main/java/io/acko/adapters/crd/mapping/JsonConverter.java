@@ -26,8 +26,11 @@ import tools.jackson.databind.json.JsonMapper;
  * Numbers stay exact, and integers stay integers.
  */
 public final class JsonConverter {
-  private static final JsonMapper JSON = new JsonMapper();
-  private static final KubernetesSerialization MODELS = new KubernetesSerialization();
+  /** Loaded on first use, because a command that only reads files needs neither mapper. */
+  private static final class Mappers {
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final KubernetesSerialization MODELS = new KubernetesSerialization();
+  }
 
   /** Longer numbers are kept as strings: 1e999999999 would expand to a gigabyte of digits. */
   private static final int MAX_DIGITS = 40;
@@ -60,17 +63,17 @@ public final class JsonConverter {
   public static JsonObject fromModel(@Nullable Object model) {
     return model == null
         ? JsonObject.EMPTY
-        : read(MODELS.convertValue(model, JsonNode.class)).asMap();
+        : read(Mappers.MODELS.convertValue(model, JsonNode.class)).asMap();
   }
 
   /** Converts a JSON object to a fabric8 model or a CRD record; throws if it does not fit. */
   public static <T> T toModel(JsonObject object, Class<T> type) {
-    return MODELS.convertValue(toTree(object), type);
+    return Mappers.MODELS.convertValue(toTree(object), type);
   }
 
   /** Converts a value to a Jackson tree with sorted keys. */
   public static JsonNode toTree(JsonValue value) {
-    return JSON.valueToTree(toJava(value));
+    return Mappers.JSON.valueToTree(toJava(value));
   }
 
   /** Converts a value to mutable maps, lists and scalars. */

@@ -7,18 +7,16 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The OpenAPI schema of one CRD field. */
 record Schema(JsonObject node) {
 
-  /** Parsed once, because a file may contain thousands of objects. */
-  private static final Map<CustomResourceDefinitions, Schema> ROOTS =
-      CustomResourceDefinitions.all().stream()
-          .collect(Collectors.toUnmodifiableMap(Function.identity(), Schema::parse));
+  /**
+   * Each CRD is parsed on first use, and only once, because a file may have thousands of objects.
+   */
+  private static final Map<CustomResourceDefinitions, Schema> ROOTS = new ConcurrentHashMap<>();
 
   /** The schema of {@code metadata}, which the CRDs leave to the API server. */
   static final Schema METADATA =
@@ -46,7 +44,7 @@ record Schema(JsonObject node) {
 
   /** Returns the root schema of a CRD. */
   static Schema of(CustomResourceDefinitions definition) {
-    return Objects.requireNonNull(ROOTS.get(definition));
+    return ROOTS.computeIfAbsent(definition, Schema::parse);
   }
 
   private static Schema parse(CustomResourceDefinitions definition) {

@@ -30,6 +30,9 @@ final class KubectlScalars extends JsonSchema {
   private static final Pattern DECIMAL =
       Pattern.compile("[-+]?(\\.\\d+|\\d+(\\.\\d*)?)([eE][-+]?\\d+)?");
 
+  /** A longer text is beyond the range of kubectl's numbers, and would be slow to convert. */
+  private static final int MAX_NUMBER_LENGTH = 400;
+
   @Override
   public ScalarResolver getScalarResolver() {
     return (text, isUnquoted) -> isUnquoted ? tag(text) : Tag.STR;
@@ -45,6 +48,9 @@ final class KubectlScalars extends JsonSchema {
   }
 
   private static Tag tag(String text) {
+    if (text.length() > MAX_NUMBER_LENGTH) {
+      return Tag.STR;
+    }
     if (NULL.matcher(text).matches()) {
       return Tag.NULL;
     }
@@ -76,6 +82,9 @@ final class KubectlScalars extends JsonSchema {
   }
 
   private static BigInteger integer(String text) {
+    if (text.length() > MAX_NUMBER_LENGTH) {
+      throw new IllegalArgumentException("too long for a number");
+    }
     if (text.contains("0x")) {
       return new BigInteger(text.replace("0x", ""), 16);
     }

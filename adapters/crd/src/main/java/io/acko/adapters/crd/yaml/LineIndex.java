@@ -1,8 +1,8 @@
 package io.acko.adapters.crd.yaml;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -10,68 +10,64 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
- * The line, counted from 1, on which each field of an object starts.
+ * The line, counted from 1, on which a value and each field below it start.
  *
- * @param byPath keyed by paths such as {@code spec.rackConfig.racks[1].id}; the empty path is the
- *     object itself
+ * @param children keyed by the name of a field, or by an index such as {@code [1]}
  */
-public record LineIndex(Map<String, Integer> byPath) {
+public record LineIndex(int line, Map<String, LineIndex> children) {
+  /** The index of an object that was not read from a file. */
+  public static final LineIndex NONE = new LineIndex(1, Map.of());
 
   public LineIndex {
-    byPath = Map.copyOf(byPath);
+    // Map.copyOf would be slow for many similar keys, because it probes linearly.
+    children = children.isEmpty() ? Map.of() : Collections.unmodifiableMap(new HashMap<>(children));
   }
 
-  /** Returns the line of a field or, if it is missing, of its nearest ancestor. */
+  /**
+   * Returns the line of a field or, if it is missing, of its nearest ancestor.
+   *
+   * @param path such as {@code spec.rackConfig.racks[1].id}; the empty path is the value itself
+   */
   public int of(String path) {
-    String current = path;
-    while (!byPath.containsKey(current) && !current.isEmpty()) {
-      int end = Math.max(current.lastIndexOf('.'), current.lastIndexOf('['));
-      current = end < 0 ? "" : current.substring(0, end);
+    return below(path).line;
+  }
+
+  /** Returns the index of a field or, if it is missing, of its nearest ancestor. */
+  LineIndex below(String path) {
+    // A name can contain dots, so the longest name that matches is the child.
+    for (int end = path.length(); end > 0; end = lastSeparator(path, end - 1)) {
+      LineIndex child = children.get(path.substring(0, end));
+      if (child != null) {
+        return child.below(path.substring(path.startsWith(".", end) ? end + 1 : end));
+      }
     }
-    return byPath.getOrDefault(current, 1);
+    return this;
+  }
+
+  private static int lastSeparator(String path, int from) {
+    return Math.max(path.lastIndexOf('.', from), path.lastIndexOf('[', from));
+  }
+
+  /** Returns the key of a list's item in {@link #children}. */
+  static String item(int index) {
+    return "[" + index + "]";
   }
 
   static LineIndex of(Node document) {
-    Map<String, Integer> lines = new TreeMap<>();
-    lines.put("", line(document));
-    below("", document, lines);
-    return new LineIndex(lines);
+    return of(document, document);
   }
 
-  /** Returns the index of a nested object, with paths relative to it. */
-  LineIndex below(String path) {
-    Map<String, Integer> inside = new HashMap<>();
-    byPath.forEach(
-        (current, line) -> {
-          if (current.equals(path)) {
-            inside.put("", line);
-          } else if (current.startsWith(path + ".")) {
-            inside.put(current.substring(path.length() + 1), line);
-          }
-        });
-    return new LineIndex(inside);
-  }
-
-  private static void below(String path, Node node, Map<String, Integer> lines) {
-    if (node instanceof MappingNode map) {
+  private static LineIndex of(Node start, Node value) {
+    Map<String, LineIndex> children = new HashMap<>();
+    if (value instanceof MappingNode map) {
       for (NodeTuple entry : map.getValue()) {
         if (entry.getKeyNode() instanceof ScalarNode name) {
-          String here = path.isEmpty() ? name.getValue() : path + "." + name.getValue();
-          lines.putIfAbsent(here, line(name));
-          below(here, entry.getValueNode(), lines);
+          children.put(name.getValue(), of(name, entry.getValueNode()));
         }
       }
-    } else if (node instanceof SequenceNode list) {
-      for (int i = 0; i < list.getValue().size(); i++) {
-        String here = path + "[" + i + "]";
-        Node item = list.getValue().get(i);
-        lines.putIfAbsent(here, line(item));
-        below(here, item, lines);
-      }
+    } else if (value instanceof SequenceNode list) {
+      list.getValue().forEach(node -> children.put(item(children.size()), of(node)));
     }
-  }
-
-  private static int line(Node node) {
-    return node.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
+    return new LineIndex(start.getStartMark().map(mark -> mark.getLine() + 1).orElse(1), children);
   }
 }

@@ -14,16 +14,19 @@ import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.composer.Composer;
 import org.snakeyaml.engine.v2.constructor.StandardConstructor;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.Tag;
+import org.snakeyaml.engine.v2.parser.Parser;
+import org.snakeyaml.engine.v2.parser.ParserImpl;
 import org.snakeyaml.engine.v2.representer.StandardRepresenter;
+import org.snakeyaml.engine.v2.scanner.StreamReader;
 
 /** Reads YAML or JSON and writes YAML. */
 public final class YamlCodec {
@@ -41,10 +44,14 @@ public final class YamlCodec {
       Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\\n\\t]]");
 
   /**
-   * The maximum length of the input, in code points. It is enough for all clusters of a large
-   * installation with their status.
+   * Matches a byte order mark at the start of a document. Files that were joined have one in each
+   * part, and kubectl skips them all. The library would skip only the first.
    */
-  private static final int MAX_INPUT_LENGTH = 32 << 20;
+  private static final Pattern BYTE_ORDER_MARK =
+      Pattern.compile("(?m)(\\A|(?:^|\\G)---.*\\R|}\\R?(?=\uFEFF\\{))\uFEFF+");
+
+  /** How many characters of a misplaced string an error message quotes. */
+  private static final int MAX_QUOTED = 80;
 
   private static final List<String> FIRST = List.of("apiVersion", "kind", "metadata");
 
@@ -54,20 +61,47 @@ public final class YamlCodec {
    * Reads all objects. Expands merge keys and {@code List} kinds, and skips empty documents.
    *
    * @param file the file name for error messages
+   * @param text YAML documents, or JSON objects in a row; see {@link InputText}
    */
   public static List<ParsedResource> read(String file, String text) throws InvalidYamlException {
+    String yaml = text.contains("\uFEFF") ? BYTE_ORDER_MARK.matcher(text).replaceAll("$1") : text;
+    List<ParsedResource> found = new ArrayList<>();
+    InputLimits limits = new InputLimits();
+    try {
+      if (yaml.stripLeading().startsWith("{")) {
+        JsonStream json = JsonStream.read(yaml, limits);
+        for (Document object : json.objects()) {
+          add(file, object.value(), object.lines(), found);
+        }
+        yaml = json.rest();
+      }
+      addYaml(file, yaml, limits, found);
+    } catch (InputLimits.Exceeded e) {
+      throw new InvalidYamlException(file + ":" + e.line + ": " + e.getMessage());
+    }
+    return found;
+  }
+
+  private static void addYaml(
+      String file, String text, InputLimits limits, List<ParsedResource> found)
+      throws InvalidYamlException {
     LoadSettings settings =
         LoadSettings.builder()
             .setLabel(file)
             .setSchema(new KubectlScalars())
             .setAllowNonScalarKeys(true) // Reported later as an unknown field, with its line.
-            .setCodePointLimit(MAX_INPUT_LENGTH)
+            // InputText and InputLimits replace the limits of the library.
+            .setCodePointLimit(Integer.MAX_VALUE)
+            .setMaxAliasesForCollections(Integer.MAX_VALUE)
+            // With a smaller buffer, the time for a long string grows with the square of its
+            // length.
+            .setBufferSize(text.length() + 1)
             .build();
-    List<ParsedResource> found = new ArrayList<>();
-    ExpansionLimits limits = new ExpansionLimits(file);
     try {
-      for (Node document : new Compose(settings).composeAllFromString(text)) {
-        limits.check(document);
+      Parser parser = new ParserImpl(settings, new StreamReader(settings, text));
+      Composer documents = new Composer(settings, new LimitedParser(parser, limits));
+      while (documents.hasNext()) {
+        Node document = documents.next();
         MergeKeys.expand(file, document);
         // A constructor retains its objects, so each document gets a new one.
         Object plain =
@@ -85,10 +119,7 @@ public final class YamlCodec {
               + (e.getCause() instanceof IllegalArgumentException
                   ? "a value does not match its '!!' type tag; remove the tag"
                   : e.getMessage()));
-    } catch (StackOverflowError deep) { // The library has no depth limit.
-      throw new InvalidYamlException(file + ": " + ExpansionLimits.TOO_DEEP);
     }
-    return found;
   }
 
   private static void add(String file, JsonValue value, LineIndex lines, List<ParsedResource> found)
@@ -102,7 +133,7 @@ public final class YamlCodec {
               + ":"
               + lines.of("")
               + ": the document is not an object but "
-              + value.asText().map(text -> "the string '" + text + "'").orElse("a list")
+              + value.asText().map(YamlCodec::describe).orElse("a list")
               + "; start it with apiVersion, kind and metadata");
     }
     String kind = object.text("kind").orElse("");
@@ -122,6 +153,12 @@ public final class YamlCodec {
     } else {
       found.add(new ParsedResource(file, object, lines));
     }
+  }
+
+  private static String describe(String text) {
+    return "the string '"
+        + (text.length() > MAX_QUOTED ? text.substring(0, MAX_QUOTED) + "..." : text)
+        + "'";
   }
 
   /** Writes one document, starting with {@code ---}, apiVersion, kind and metadata. */

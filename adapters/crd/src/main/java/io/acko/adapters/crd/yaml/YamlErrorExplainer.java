@@ -72,7 +72,10 @@ final class YamlErrorExplainer {
     return new Position(line, before.length() - before.lastIndexOf('\n') - 1)
         .format(
             file,
-            "character U+%04X is not allowed in YAML; remove it".formatted(error.getCodePoint()));
+            "character U+%04X is not allowed in YAML; remove it%s"
+                .formatted(
+                    error.getCodePoint(),
+                    error.getCodePoint() == 0 ? ", or save the file as UTF-8" : ""));
   }
 
   /** Line and column count from zero. */

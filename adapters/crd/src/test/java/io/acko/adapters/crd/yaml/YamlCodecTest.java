@@ -72,7 +72,8 @@ class YamlCodecTest {
     }
 
     assertThatThrownBy(() -> YamlCodec.read("c.yaml", text.toString()))
-        .hasMessageStartingWith("c.yaml: the YAML aliases (*name) expand to more than");
+        .hasMessageStartingWith("c.yaml:")
+        .hasMessageContaining("the YAML aliases (*name) expand to more than 100000");
   }
 
   @Test
@@ -93,6 +94,66 @@ class YamlCodecTest {
   void rejectsRecursiveAliases() {
     assertThatThrownBy(() -> YamlCodec.read("c.yaml", "&a {x: *a}"))
         .isInstanceOf(InvalidYamlException.class);
+  }
+
+  @Test
+  void readsThousandsOfSmallAliases() throws InvalidYamlException {
+    String text = "a: &a {k: v}\nb:\n" + "- {<<: *a}\n".repeat(5_000);
+
+    assertThat(YamlCodec.read("f", text).getFirst().object().list("b").maps())
+        .hasSize(5_000)
+        .containsOnly(JsonObject.of("k", "v"));
+  }
+
+  /** Each value is the start of a file, in YAML or in JSON. */
+  @ParameterizedTest
+  @ValueSource(strings = {"{\na: ", "{\n\"a\": "})
+  void limitsNestingAndValues(String start) throws InvalidYamlException {
+    assertThat(YamlCodec.read("f", start + "[".repeat(63) + "]".repeat(63) + "}")).hasSize(1);
+    assertThatThrownBy(() -> YamlCodec.read("f", start + "[".repeat(64) + "]".repeat(64) + "}"))
+        .hasMessageStartingWith("f:2: maps and lists are nested too deeply; the limit is 64");
+    assertThatThrownBy(() -> YamlCodec.read("f", start + "[" + "1,".repeat(250_000) + "1]}"))
+        .hasMessageStartingWith("f:2: the file has more than 250000 keys and values");
+  }
+
+  @Test
+  void countsTheLevelsOfAnAlias() {
+    String text = "a: &a @1]\nb: @*a]".replace("@", "[".repeat(40)).replace("]", "]".repeat(40));
+
+    assertThatThrownBy(() -> YamlCodec.read("f", text))
+        .hasMessageStartingWith("f:2: maps and lists are nested too deeply");
+  }
+
+  @Test
+  void readsJsonObjectsInARowAndThenYaml() throws InvalidYamlException {
+    String text =
+        "{\"kind\":\"A\"}{\"kind\":\"B\"}\r\n{\n\t\"kind\": \"C\",\n\t\"a.b\": [\n\t1.5]}\n---\nkind: D\n";
+
+    List<ParsedResource> found = YamlCodec.read("f", text);
+
+    assertThat(found)
+        .extracting(one -> one.kind() + " " + one.location("kind"))
+        .containsExactly("A f:1", "B f:1", "C f:3", "D f:7");
+    assertThat(found.get(2).location("a.b[0].missing")).isEqualTo("f:5");
+  }
+
+  @Test
+  void reportsTheLineOfAnErrorInALaterJsonObject() {
+    assertThatThrownBy(() -> YamlCodec.read("f", "{\"a\": 1}\n{\"a\": 1,\n\"a\": 2}"))
+        .hasMessageStartingWith("f:3:1: invalid YAML: found duplicate key a");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "@kind: A\n---\n@# remark\nkind: B",
+        "@---\r\n@kind: A\r\n---\r\n@---\r\nkind: B",
+        "@{\"kind\": \"A\"}\n@{\"kind\": \"B\"}"
+      })
+  void skipsTheByteOrderMarksOfJoinedFiles(String text) throws InvalidYamlException {
+    assertThat(YamlCodec.read("f", text.replace('@', '\uFEFF')))
+        .extracting(ParsedResource::kind)
+        .containsExactly("A", "B");
   }
 
   @Test

@@ -1,14 +1,14 @@
 package io.acko.adapters.kubernetes.client;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.acko.adapters.crd.yaml.InputText;
 import io.acko.adapters.crd.yaml.InvalidYamlException;
 import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.domain.json.JsonObject;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -167,15 +167,19 @@ record KubeconfigContext(KubeconfigEntry cluster, KubeconfigEntry user, String n
     return Optional.empty();
   }
 
-  private static Stream<ParsedResource> parse(Path file) {
-    try {
-      byte[] bytes = Files.readAllBytes(file);
-      // Windows PowerShell writes redirected output as UTF-16, with a byte order mark.
-      boolean isUtf16 = bytes.length > 0 && (bytes[0] == (byte) 0xFF || bytes[0] == (byte) 0xFE);
-      return YamlCodec.read(file.toString(), new String(bytes, isUtf16 ? UTF_16 : UTF_8)).stream()
-          .limit(1);
+  private static String text(Path file) {
+    try (InputStream bytes = Files.newInputStream(file)) {
+      return InputText.read(file.toString(), bytes);
     } catch (IOException _) {
       throw new IllegalStateException("the kubeconfig " + file + " is not a readable file");
+    } catch (InvalidYamlException tooLarge) {
+      throw new IllegalStateException("the kubeconfig " + tooLarge.getMessage(), tooLarge);
+    }
+  }
+
+  private static Stream<ParsedResource> parse(Path file) {
+    try {
+      return YamlCodec.read(file.toString(), text(file)).stream().limit(1);
     } catch (InvalidYamlException _) {
       // The parser's message quotes the invalid line, which may contain a token.
       throw new IllegalStateException(

@@ -1,13 +1,12 @@
 package io.acko.adapters.ui.file;
 
+import io.acko.adapters.crd.yaml.InputText;
 import io.acko.adapters.crd.yaml.InvalidYamlException;
 import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -76,10 +75,14 @@ public record InputFiles(List<ParsedResource> objects, List<String> errors) {
   /** Returns all documents of a file, of any kind. */
   public static List<ParsedResource> documents(String name, InputStream input) {
     try {
-      return YamlCodec.read(name.equals(INPUT) ? "<stdin>" : name, text(name, input));
+      return YamlCodec.read(label(name), text(name, input));
     } catch (InvalidYamlException broken) {
       throw new UsageException(String.valueOf(broken.getMessage()));
     }
+  }
+
+  private static String label(String name) {
+    return name.equals(INPUT) ? "<stdin>" : name;
   }
 
   /** Lists resources for a "not found" message. */
@@ -115,11 +118,11 @@ public record InputFiles(List<ParsedResource> objects, List<String> errors) {
         : MisspelledGroup.error(given);
   }
 
-  /** Reads a file, or standard input for {@code -}. */
+  /** Reads a file, or standard input for {@code -}, as {@link InputText} describes. */
   public static String text(String name, InputStream input) {
     try {
       if (name.equals(INPUT)) {
-        return new String(input.readAllBytes(), StandardCharsets.UTF_8);
+        return InputText.read(label(name), input);
       }
       if (name.isBlank()) {
         throw new UsageException("the file name is empty; specify a file, or - for standard input");
@@ -132,9 +135,11 @@ public record InputFiles(List<ParsedResource> objects, List<String> errors) {
       if (!Files.exists(file)) {
         throw new UsageException(name + " does not exist");
       }
-      return Files.readString(file);
-    } catch (CharacterCodingException noText) {
-      throw new UsageException(name + " is not valid UTF-8");
+      try (InputStream bytes = Files.newInputStream(file)) {
+        return InputText.read(name, bytes);
+      }
+    } catch (InvalidYamlException tooLarge) {
+      throw new UsageException(String.valueOf(tooLarge.getMessage()));
     } catch (InvalidPathException noName) {
       throw new UsageException("'" + name + "' is not a valid file name: " + noName.getReason());
     } catch (IOException unreadable) {
