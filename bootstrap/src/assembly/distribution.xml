@@ -11,6 +11,7 @@
       <outputDirectory>bin</outputDirectory>
       <includes>
         <include>acko</include>
+        <include>class-archive</include>
       </includes>
       <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>

@@ -46,6 +46,9 @@ import picocli.CommandLine.Model.CommandSpec;
 @PublicApi(only = "run")
 public final class Main implements Callable<Integer> {
 
+  /** Controls Guice's class generation, which costs a short command more time than it saves. */
+  static final String GUICE_CLASS_GENERATION = "guice_bytecode_gen_option";
+
   @CommandLine.Spec private CommandSpec spec = CommandSpec.create();
 
   private Main() {}
@@ -59,8 +62,7 @@ public final class Main implements Callable<Integer> {
 
   /** Runs the command and exits with its exit code. */
   public static void main(String[] args) {
-    // Turn off Guice's class generation. In a short command, it costs more time than it saves.
-    System.setProperty("guice_bytecode_gen_option", "DISABLED");
+    System.setProperty(GUICE_CLASS_GENERATION, "DISABLED");
     System.exit(run(args));
   }
 
@@ -84,20 +86,27 @@ public final class Main implements Callable<Integer> {
       System.err.println(
           "warning: only the command 'run' uses your Guice modules; this command uses the built-in adapters");
     }
-    RunCommand run = new RunCommand(List.of(overrides));
     // Building the other commands would slow the operator's startup.
-    return (startsOperator ? withCommands(List.of(run)) : commandLine()).execute(args);
+    if (startsOperator) {
+      return withCommands(List.of(new RunCommand(List.of(overrides)))).execute(args);
+    }
+    return commandLine(processModule(), args).execute(args);
   }
 
   static CommandLine commandLine() {
-    return commandLine(new CommandLineModule(System.getenv(), System.in, new SystemTimeSource()));
+    return commandLine(processModule());
   }
 
-  static CommandLine commandLine(CommandLineModule module) {
+  /** Returns a command line that can execute these arguments, or any if there are none. */
+  static CommandLine commandLine(CommandLineModule module, String... args) {
     List<Object> commands = new ArrayList<>(Injectors.wire(module, Commands.class).all());
     commands.add(new RunCommand(List.of()));
     commands.add(new CommandLine.HelpCommand());
-    return withCommands(commands);
+    return withCommands(NeededCommands.of(commands, List.of(args)));
+  }
+
+  private static CommandLineModule processModule() {
+    return new CommandLineModule(System.getenv(), System.in, new SystemTimeSource());
   }
 
   private static CommandLine withCommands(List<Object> commands) {

@@ -45,7 +45,7 @@ public final class CliRunner {
   public Result run(String... words) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
-    CommandLine line = Main.commandLine(module());
+    CommandLine line = Main.commandLine(module(), words);
     line.setOut(new PrintWriter(out, true));
     line.setErr(new PrintWriter(err, true));
     int code = line.execute(words);

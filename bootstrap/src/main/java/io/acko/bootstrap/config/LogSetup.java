@@ -58,20 +58,24 @@ public final class LogSetup {
               Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
         };
     if (text) {
-      SafeLogLayout pattern = new SafeLogLayout();
-      pattern.setContext(context);
-      pattern.setPattern("%d{HH:mm:ss.SSS} %-5level %msg %kvp%n");
-      pattern.start();
-      LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
-      encoder.setContext(context);
-      encoder.setLayout(pattern);
-      encoder.start();
-      return encoder;
+      return textEncoder("%d{HH:mm:ss.SSS} %-5level %msg %kvp%n", context);
     }
     JsonLineEncoder json = new JsonLineEncoder();
     json.setContext(context);
     json.start();
     return json;
+  }
+
+  static Encoder<ILoggingEvent> textEncoder(String pattern, LoggerContext context) {
+    SafeLogLayout layout = new SafeLogLayout();
+    layout.setContext(context);
+    layout.setPattern(pattern);
+    layout.start();
+    LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
+    encoder.setContext(context);
+    encoder.setLayout(layout);
+    encoder.start();
+    return encoder;
   }
 
   /** Writes one flat JSON object per line, with the keys of controller-runtime's logger. */

@@ -8,9 +8,12 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +62,44 @@ class DistributionIT {
   void runsSimulation() throws IOException, InterruptedException {
     assertThat(withoutEnvironment(home.resolve("bin/acko"), "simulate")).contains("▶ user");
     assertThat(work.resolve("acko-simulation.html")).isNotEmptyFile();
+  }
+
+  @Test
+  void usesItsClassArchiveWhereverItIsUnpacked() throws IOException, InterruptedException {
+    assertThat(
+            succeed(
+                "env",
+                "JAVA_TOOL_OPTIONS=-Xlog:class+load:file=loaded",
+                home.resolve("bin/acko").toString(),
+                "--version"))
+        .contains("acko 0.");
+    assertThat(work.resolve("loaded"))
+        .content()
+        .contains("io.acko.bootstrap.Main source: shared objects file")
+        .contains("picocli.CommandLine source: shared objects file");
+  }
+
+  @Test
+  void unusableClassArchiveChangesNoOutput() throws IOException, InterruptedException {
+    succeed("cp", "-Rp", home.toString(), "copy");
+    Path launcher = work.resolve("copy/bin/acko");
+    Path classes = only(work.resolve("copy/lib"), "*.jsa");
+    FileTime time = Files.getLastModifiedTime(classes);
+    String expected = withoutEnvironment(launcher, "--version");
+
+    Path library = only(work.resolve("copy/lib"), "picocli-*.jar");
+    Files.setLastModifiedTime(library, FileTime.from(Instant.EPOCH));
+    assertThat(withoutEnvironment(launcher, "--version")).as("outdated").isEqualTo(expected);
+
+    Files.setLastModifiedTime(library, time);
+    try (FileChannel file = FileChannel.open(classes, StandardOpenOption.WRITE)) {
+      file.truncate(file.size() / 2);
+    }
+    Files.setLastModifiedTime(classes, time);
+    assertThat(withoutEnvironment(launcher, "--version")).as("truncated").isEqualTo(expected);
+
+    Files.delete(classes);
+    assertThat(withoutEnvironment(launcher, "--version")).as("missing").isEqualTo(expected);
   }
 
   @Test
@@ -124,7 +165,11 @@ class DistributionIT {
     StringWriter jdeps = new StringWriter();
     String jars;
     try (Stream<Path> files = Files.list(home.resolve("lib"))) {
-      jars = files.map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+      jars =
+          files
+              .map(Path::toString)
+              .filter(name -> name.endsWith(".jar"))
+              .collect(Collectors.joining(File.pathSeparator));
     }
     PrintWriter out = new PrintWriter(jdeps, true);
     int code =
@@ -165,7 +210,8 @@ class DistributionIT {
       assertThat(entry.getLongUserId() + entry.getLongGroupId()).as(name).isZero();
       assertThat(entry.getUserName()).as(name).isEmpty();
       // The JVM starts the credential plugins of a kubeconfig through jspawnhelper.
-      boolean program = name.matches(".*/(bin/acko|runtime/bin/.*|jspawnhelper|jexec)");
+      boolean program =
+          name.matches(".*/(bin/acko|bin/class-archive|runtime/bin/.*|jspawnhelper|jexec)");
       assertThat(entry.getMode() & 0777)
           .as(name)
           .isEqualTo(entry.isDirectory() || program ? 0755 : 0644);

@@ -54,17 +54,31 @@ public enum CustomResourceDefinitions {
     return "META-INF/fabric8/" + definitionName + "-v1.yml";
   }
 
+  /** Returns the class path location of {@link #schemaJson}. */
+  public String schemaResource() {
+    return "META-INF/fabric8/" + definitionName + "-schema.json";
+  }
+
   /** Returns the CRD as YAML. */
   public String text() {
+    return read(resource());
+  }
+
+  /** Returns the CRD's OpenAPI schema as JSON, which is much faster to parse than the YAML. */
+  public String schemaJson() {
+    return read(schemaResource());
+  }
+
+  private static String read(String resource) {
     try (InputStream stream =
-        CustomResourceDefinitions.class.getClassLoader().getResourceAsStream(resource())) {
+        CustomResourceDefinitions.class.getClassLoader().getResourceAsStream(resource)) {
       if (stream == null) {
         throw new IllegalStateException(
-            resource() + " is not on the class path; run the build to generate it");
+            resource + " is not on the class path; run the build to generate it");
       }
       return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + resource(), e);
+      throw new UncheckedIOException("cannot read " + resource, e);
     }
   }
 

@@ -1,11 +1,16 @@
 package io.acko.adapters.crd.generator;
 
+import io.acko.adapters.crd.CustomResourceDefinitions;
 import io.acko.adapters.crd.model.AerospikeBackup;
 import io.acko.adapters.crd.model.AerospikeBackupSchedule;
 import io.acko.adapters.crd.model.AerospikeCluster;
 import io.acko.adapters.crd.model.AerospikeClusterTemplate;
 import io.acko.adapters.crd.model.AerospikeRestore;
+import io.acko.adapters.crd.yaml.InvalidYamlException;
+import io.acko.adapters.crd.yaml.YamlCodec;
 import io.acko.domain.admission.SpecLimits;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
 import io.fabric8.crdv2.generator.CRDGenerator;
 import io.fabric8.crdv2.generator.CRDPostProcessor;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -87,7 +92,7 @@ final class CrdGenerator {
 
   private CrdGenerator() {}
 
-  public static void main(String[] directory) throws IOException {
+  public static void main(String[] directory) throws IOException, InvalidYamlException {
     Path target = Files.createDirectories(Path.of(directory[0]));
     new CRDGenerator()
         .customResourceClasses(
@@ -101,6 +106,19 @@ final class CrdGenerator {
         .withPostProcessor(new PostProcessor())
         .inOutputDir(target.toFile())
         .generate();
+    for (CustomResourceDefinitions definition : CustomResourceDefinitions.all()) {
+      writeSchema(definition, target);
+    }
+  }
+
+  private static void writeSchema(CustomResourceDefinitions definition, Path folder)
+      throws IOException, InvalidYamlException {
+    String yaml = Files.readString(folder.resolve(Path.of(definition.resource()).getFileName()));
+    JsonObject crd = YamlCodec.read(definition.resource(), yaml).getFirst().object();
+    JsonObject version = crd.map("spec").list("versions").maps().getFirst();
+    Files.writeString(
+        folder.resolve(Path.of(definition.schemaResource()).getFileName()),
+        JsonPrinter.print(version.map("schema").map("openAPIV3Schema")));
   }
 
   private static final class PostProcessor implements CRDPostProcessor {

@@ -9,7 +9,6 @@ import io.acko.domain.json.JsonNumber;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonString;
 import io.acko.domain.json.JsonValue;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,7 +28,7 @@ public final class JsonConverter {
   /** Loaded on first use, because a command that only reads files needs neither mapper. */
   private static final class Mappers {
     private static final JsonMapper JSON = new JsonMapper();
-    private static final KubernetesSerialization MODELS = new KubernetesSerialization();
+    private static final ModelSerialization MODELS = new ModelSerialization();
   }
 
   /** Longer numbers are kept as strings: 1e999999999 would expand to a gigabyte of digits. */

@@ -48,8 +48,7 @@ record Schema(JsonObject node) {
   }
 
   private static Schema parse(CustomResourceDefinitions definition) {
-    JsonObject version = parsed(definition.text()).map("spec").list("versions").maps().getFirst();
-    return new Schema(version.map("schema").map("openAPIV3Schema"));
+    return new Schema(parsed(definition.schemaJson()));
   }
 
   private static JsonObject parsed(String text) {

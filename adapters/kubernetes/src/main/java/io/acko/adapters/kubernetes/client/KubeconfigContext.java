@@ -1,6 +1,5 @@
 package io.acko.adapters.kubernetes.client;
 
-
 import io.acko.adapters.crd.yaml.InputText;
 import io.acko.adapters.crd.yaml.InvalidYamlException;
 import io.acko.adapters.crd.yaml.ParsedResource;

@@ -3,16 +3,27 @@ package io.acko.adapters.kubernetes.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.acko.adapters.crd.mapping.BoundedJson;
+import io.acko.adapters.crd.mapping.ModelSerialization;
 import io.acko.domain.admission.SpecLimits;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.Status;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.MutatingWebhookConfiguration;
+import io.fabric8.kubernetes.api.model.admissionregistration.v1.ValidatingWebhookConfiguration;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import tools.jackson.core.type.TypeReference;
@@ -21,7 +32,26 @@ import tools.jackson.core.type.TypeReference;
  * Reads the lists and watch events of the informers, so that one unreadable object cannot break
  * them. An unreadable object stays in the cache, and its metadata records why it could not be read.
  */
-public final class LenientSerialization extends KubernetesSerialization {
+public final class LenientSerialization extends ModelSerialization {
+  /**
+   * Registers the kinds that arrive without a class to read them into: in a watch event, or in the
+   * manifests of the webhook. Without {@link Status}, a watch would not notice that it has expired.
+   */
+  public LenientSerialization() {
+    List.of(
+            Status.class,
+            Pod.class,
+            StatefulSet.class,
+            PersistentVolumeClaim.class,
+            Service.class,
+            ConfigMap.class,
+            PodDisruptionBudget.class,
+            NetworkPolicy.class,
+            MutatingWebhookConfiguration.class,
+            ValidatingWebhookConfiguration.class)
+        .forEach(this::registerKubernetesResource);
+  }
+
   /** Returns why a part of a cached object could not be read; empty if the object is complete. */
   public static Optional<String> unreadable(HasMetadata object) {
     return Optional.ofNullable(
