@@ -1,4 +1,4 @@
-# The health checks for Argo CD, as a patch for its ConfigMap argocd-cm. See docs/guide/gitops.md.
+# The health checks for Argo CD, as a patch for its ConfigMap argocd-cm. See docs/guide/platforms.md.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -21,8 +21,6 @@ ROOT = HERE.parent.parent
 DOCS = ROOT / "bootstrap/docs"
 SAMPLES = ROOT / "bootstrap/samples"
 CONTENTS = DOCS / "contents.md"
-# Explains the tags of regression tests. It is of no use to a user, so the site leaves it out.
-FAULTS_OF_OTHERS = DOCS / "development/faults-of-other-operators.md"
 
 PLACEHOLDER = "OWNER/REPO"
 REPOSITORY = os.environ.get("GITHUB_REPOSITORY") or PLACEHOLDER
@@ -34,7 +32,7 @@ CODE_OR_LINK = re.compile(r"```.*?```|`[^`\n]*`|\]\((?P<path>[^)#:\s]+)(?P<ancho
 
 # The place in the site of each file or directory of the repository that the site includes.
 PLACES = {
-    **{file: file.relative_to(DOCS) for file in DOCS.rglob("*") if file.is_file() and file != FAULTS_OF_OTHERS},
+    **{file: file.relative_to(DOCS) for file in DOCS.rglob("*") if file.is_file()},
     **{file: Path("project", file.name.lower()) for file in ROOT.glob(".github/*.md") if file.stem.isalpha()},
     **{file: Path("samples", file.stem + ".md") for file in SAMPLES.glob("*.yaml")},
     ROOT / "README.md": Path("overview.md"),
@@ -56,7 +54,7 @@ def problems():
             for target in targets(page):
                 if not target.exists():
                     yield f"{page.relative_to(ROOT)} links to {target}, which does not exist. Correct the link."
-            if page.is_relative_to(DOCS) and page.parent.name != "adr" and page not in listed:
+            if page.is_relative_to(DOCS) and page not in listed:
                 yield f"{page.relative_to(ROOT)} is not in the navigation. Add it to {CONTENTS.relative_to(ROOT)}."
 
 
@@ -105,12 +103,6 @@ def with_strict_lists(text):
     return "\n".join("\n" + line if number in starts else line for number, line in enumerate(lines))
 
 
-def front_matter(place):
-    """Keeps test lists and past decisions out of a user's search results."""
-    hidden = place.parent.name == "adr" or place.stem == "guarantees"
-    return "---\nsearch:\n  exclude: true\n---\n" if hidden else ""
-
-
 def sample_page(sample):
     return f"# {sample.name}\n\n[Download]({sample.name}) · [All samples](index.md)\n\n```yaml\n{sample.read_text()}```\n"
 
@@ -137,7 +129,7 @@ def main(work):
             copy.write_text(sample_page(source))
             shutil.copy(source, copy.parent)
         elif source.suffix == ".md":
-            copy.write_text(front_matter(place) + with_strict_lists(with_repository(with_site_links(source))))
+            copy.write_text(with_strict_lists(with_repository(with_site_links(source))))
         else:
             shutil.copy(source, copy)
     known = REPOSITORY != PLACEHOLDER

@@ -101,7 +101,7 @@ class SimulateCommandTest {
     assertThat(result.out())
         .containsPattern("lost machine +45% +OK")
         .contains("At 50%: STOPS WRITES", "every image and address exists");
-    assertThat(Path.of("docs/guide/scenarios.md"))
+    assertThat(Path.of("docs/guide/cli.md"))
         .content()
         .contains("## What is not simulated", "192.0.2.1", "ce-8.1.99.99");
   }

@@ -1,5 +1,5 @@
 /**
  * The black-box end-to-end suite: real pods, real servers and the shipped manifests. It runs with
- * {@code mvn -Pe2e test}; see {@code docs/development/end-to-end.md}.
+ * {@code mvn -Pe2e test}; see {@code docs/development/testing.md}.
  */
 package io.acko.bootstrap.blackbox;

@@ -9,15 +9,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compiles the programs of the connection guide. {@code ClientProgramsE2E} runs them. */
+/** Compiles the client programs of the manual. {@code ClientProgramsE2E} runs them. */
 class ConnectGuideTest {
   @TempDir private Path folder;
-
-  @Test
-  void quickStartShowsTheSameProgram() {
-    assertThat(DocPages.blocks("guide/quick-start.md", "java"))
-        .containsExactly(DocPages.clientProgram("java"));
-  }
 
   @Test
   @Tag("full")

@@ -9,8 +9,6 @@ import java.util.regex.Pattern;
 
 /** Reads the parts of the documentation that tests compare with the code. */
 public final class DocPages {
-  private static final Pattern NAMED = Pattern.compile("`([A-Z][A-Za-z0-9]{3,})`");
-
   private DocPages() {}
 
   /** Returns the shell blocks of the quick start, in order. */
@@ -23,14 +21,10 @@ public final class DocPages {
     return blocks("guide/quick-start.md", "yaml").getFirst();
   }
 
-  /** Returns the conditions, phases and reasons that the troubleshooting page names. */
-  public static List<String> troubleshootingTerms() {
-    return matches(NAMED, "reference/troubleshooting.md").stream().distinct().toList();
-  }
-
-  /** Returns the complete program that the connection guide shows in a language. */
+  /** Returns the complete client program that the manual shows in a language. */
   public static String clientProgram(String language) {
-    return blocks("guide/connect.md", language).getFirst();
+    String page = language.equals("java") ? "guide/quick-start.md" : "guide/connect.md";
+    return blocks(page, language).getFirst();
   }
 
   /** Returns the code blocks of a page in one language. The path is relative to {@code docs}. */

@@ -19,10 +19,8 @@ class JavaGuideTest {
   private static final String POM = DocPages.read(EXAMPLE.resolve("pom.xml"));
 
   @Test
-  void guideShowsEveryFile() throws IOException {
-    assertThat(blocks(GUIDE, "java"))
-        .filteredOn(block -> !block.startsWith("import "))
-        .containsExactlyInAnyOrderElementsOf(sources());
+  void guideShowsOnlyCodeOfTheExample() throws IOException {
+    assertThat(blocks(GUIDE, "java")).isNotEmpty().isSubsetOf(sources());
     assertThat(blocks(GUIDE, "yaml"))
         .containsExactly(DocPages.read(EXAMPLE.resolve("src/test/resources/cluster.yaml")));
     assertThat(blocks(GUIDE, "xml"))
@@ -31,18 +29,12 @@ class JavaGuideTest {
   }
 
   @Test
-  void guideImportsEveryPackageOfTheExample() throws IOException {
-    Pattern imported = Pattern.compile("(?m)^(import .*\\.)\\w+;");
-    try (Stream<Path> files = Files.walk(EXAMPLE.resolve("src"))) {
-      assertThat(
-              files
-                  .filter(Files::isRegularFile)
-                  .flatMap(file -> imported.matcher(DocPages.read(file)).results())
-                  .map(line -> line.group(1) + "*;"))
-          .isNotEmpty()
-          .isSubsetOf(
-              DocPages.read(GUIDE).lines().filter(line -> line.startsWith("import ")).toList());
-    }
+  void guideShowsOrLinksEveryFile() throws IOException {
+    String guide = DocPages.read(GUIDE);
+
+    assertThat(files())
+        .isNotEmpty()
+        .allMatch(file -> guide.contains(source(file)) || guide.contains("/" + file + ")"));
   }
 
   @Test
@@ -63,14 +55,19 @@ class JavaGuideTest {
             "<artifactId>acko-bom</artifactId><version>" + OperatorModule.VERSION + "</version>");
   }
 
-  /** Returns each Java file without its package and imports. */
-  private static List<String> sources() throws IOException {
+  private static List<Path> files() throws IOException {
     try (Stream<Path> files = Files.walk(EXAMPLE.resolve("src"))) {
-      return files
-          .filter(file -> file.toString().endsWith(".java"))
-          .map(file -> DocPages.read(file).replaceAll("(?m)^(package|import) .*\n+", ""))
-          .toList();
+      return files.filter(file -> file.toString().endsWith(".java")).toList();
     }
+  }
+
+  private static List<String> sources() throws IOException {
+    return files().stream().map(JavaGuideTest::source).toList();
+  }
+
+  /** Returns a Java file without its package and imports. */
+  private static String source(Path file) {
+    return DocPages.read(file).replaceAll("(?m)^(package|import) .*\n+", "");
   }
 
   private static List<String> blocks(Path page, String language) {

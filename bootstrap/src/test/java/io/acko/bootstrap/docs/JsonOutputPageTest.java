@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Checks that the reference documents every field of {@code -o json} in the golden files. */
+/** Checks that the manual documents every field of {@code -o json} in the golden files. */
 class JsonOutputPageTest {
   /** Objects whose keys are data or belong to a CRD. */
   private static final Set<String> OPAQUE = Set.of("podNodes", "backups[].status");
@@ -30,7 +30,7 @@ class JsonOutputPageTest {
         new JsonMapper()
             .readTree(output.substring(output.indexOf('{'), output.lastIndexOf('}') + 1));
 
-    assertThat(Files.readString(Path.of("docs/reference/cli-output.md")))
+    assertThat(Files.readString(Path.of("docs/guide/cli.md")))
         .contains(fields("", document).map(field -> "`" + field + "`").toList());
   }
 

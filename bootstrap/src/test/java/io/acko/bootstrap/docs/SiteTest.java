@@ -70,8 +70,8 @@ class SiteTest {
     open("", 1280);
     awaitTrue("document.images.length == 2 && [...document.images].every(i => i.naturalWidth)");
 
-    follow(".md-tabs", "Guide", "Configure the server");
-    follow(".md-sidebar--primary", "Grow or replace storage", "Grow or replace storage");
+    follow(".md-tabs", "Guide", "Change a cluster");
+    follow(".md-sidebar--primary", "Storage", "Storage");
     follow("article", "file-3.yaml", "file-3.yaml");
 
     assertThat(browser.run("return document.querySelector('article pre').textContent"))
@@ -191,7 +191,7 @@ class SiteTest {
   }
 
   private static void search(String query, String result) {
-    open("guide/scaling/", 1280);
+    open("guide/change/", 1280);
     awaitTrue(SEARCH_DIALOG + "?.querySelector('input')");
     browser.run("document.querySelector('.md-search__button').click()");
     awaitTrue(SEARCH_DIALOG + ".activeElement?.tagName == 'INPUT'");

@@ -42,6 +42,8 @@ class SupportMatrixTest {
           "samples",
           "src/test/java/io/acko/bootstrap/blackbox");
 
+  private static final Path DEFAULT_IMAGES = Path.of("src/test/resources/default-images.txt");
+
   private final String page = DocPages.read(Path.of("docs/reference/support.md"));
 
   /** Ordered from the oldest to the newest versions. */
@@ -99,8 +101,8 @@ class SupportMatrixTest {
       }
     }
 
-    assertThat(page.lines().filter(line -> line.startsWith("| `")).map(line -> line.split("`")[1]))
-        .as("the table in docs/reference/support.md#default-images")
+    assertThat(DocPages.read(DEFAULT_IMAGES).lines().filter(line -> !line.startsWith("#")))
+        .as("the images in %s", DEFAULT_IMAGES)
         .containsExactlyInAnyOrderElementsOf(used);
   }
 

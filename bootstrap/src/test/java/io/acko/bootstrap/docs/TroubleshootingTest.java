@@ -18,12 +18,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the troubleshooting page covers exactly the conditions and reasons in the code. */
+/** Checks that {@code acko explain} covers exactly the conditions and reasons in the code. */
 class TroubleshootingTest {
   private static final Path CORE = Path.of("../domain/src/main/java/io/acko/domain");
 
   /** Reasons are CamelCase words; a message has spaces. */
   private static final Pattern REASON = Pattern.compile("\"([A-Z][a-z]+(?:[A-Z][a-zA-Z]*)?)\"");
+
+  /** {@code TroubleshootingPageTest} keeps this file equal to the texts of the command. */
+  private static final Path EXPLAINED =
+      Path.of("../adapters/cli/src/test/resources/io/acko/adapters/cli/explain/status-terms.md");
+
+  private static SortedSet<String> explainedTerms() {
+    return words(DocPages.read(EXPLAINED), Pattern.compile("`([A-Z][A-Za-z0-9]{3,})`"));
+  }
 
   private static SortedSet<String> words(String text, Pattern pattern) {
     return pattern
@@ -49,7 +57,7 @@ class TroubleshootingTest {
 
   @Test
   void everyConditionAndReasonIsExplained() throws IOException {
-    assertThat(DocPages.troubleshootingTerms()).containsAll(termsInCode());
+    assertThat(explainedTerms()).containsAll(termsInCode());
     assertThat(termsInCode()).hasSizeGreaterThan(90);
   }
 
@@ -64,7 +72,7 @@ class TroubleshootingTest {
               .collect(Collectors.joining());
     }
     SortedSet<String> known = termsInCode();
-    assertThat(DocPages.troubleshootingTerms())
+    assertThat(explainedTerms())
         .filteredOn(word -> !known.contains(word))
         .allSatisfy(word -> assertThat(core).contains("\"" + word + "\""));
   }

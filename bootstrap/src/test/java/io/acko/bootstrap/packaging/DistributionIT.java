@@ -112,9 +112,9 @@ class DistributionIT {
 
     succeed(java, "-cp", Path.of(client).toAbsolutePath().toString(), "Hash.java");
 
-    for (String guide : List.of("quick-start.md", "connect.md")) {
-      assertThat(Path.of("docs/guide", guide)).content().contains("-cp 'bootstrap/" + client + "'");
-    }
+    assertThat(Path.of("docs/guide/quick-start.md"))
+        .content()
+        .contains("-cp 'bootstrap/" + client + "'");
   }
 
   @Test

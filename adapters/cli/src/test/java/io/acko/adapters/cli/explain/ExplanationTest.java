@@ -21,7 +21,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -41,7 +40,7 @@ class ExplanationTest {
 
   @Test
   void explainsExactlyTheTermsOfTheTroubleshootingPage() throws IOException {
-    String page = Files.readString(Path.of("../../bootstrap/docs/reference/troubleshooting.md"));
+    String page = Files.readString(TroubleshootingPageTest.PAGE);
     List<String> words =
         Pattern.compile("`([A-Z][A-Za-z0-9]{3,})`")
             .matcher(page)

@@ -7,7 +7,7 @@ import java.util.Optional;
  * operator could prevent it on Community Edition. Oracles choose the exemption from the true state
  * of the simulation, and each run counts how often each exemption was used.
  *
- * <p>The table in {@code guarantees.md} has one row for each constant. {@code ExemptionTest} fails
+ * <p>The table in {@code data-safety.md} has one row for each constant. {@code ExemptionTest} fails
  * if their names or their reports differ.
  */
 public enum Exemption {

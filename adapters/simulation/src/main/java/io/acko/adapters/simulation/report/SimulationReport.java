@@ -18,7 +18,7 @@ public final class SimulationReport {
   /** A notice for the reader about what the simulation does not test, even if the run passes. */
   public static final String LIMITS =
       "The simulation assumes that every image and address exists, and it does not know your machines or the size of your records. "
-          + "See \"What is not simulated\" in the guide \"Simulate a change or a failure\".";
+          + "See \"What is not simulated\" in the guide \"Use the command line\".";
 
   /** A longer time between two timeline entries gets a row of its own. */
   private static final Duration GAP = Duration.ofSeconds(5);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Keeps what the oracles and judges may excuse equal to what the documentation tells the user. */
 class ExemptionTest {
-  private static final Path PAGE = Path.of("../../bootstrap/docs/development/guarantees.md");
+  private static final Path PAGE = Path.of("../../bootstrap/docs/guide/data-safety.md");
   private static final String HEADER = "| Exemption | What can happen | Reported by |";
 
   @Test

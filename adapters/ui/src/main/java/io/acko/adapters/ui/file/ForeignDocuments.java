@@ -16,7 +16,7 @@ public final class ForeignDocuments {
 
   private static final String CLUSTER_ADVICE =
       "To move to Community Edition, copy the file, set apiVersion: acko.io/v1alpha1 and another name, and correct what acko validate reports. "
-          + "Then move the records by backup and restore, as the guide 'Move an existing cluster' describes";
+          + "Then move the records by backup and restore, as the guide 'Migrate to this operator' describes";
   private static final String OTHER_ADVICE =
       "Leave it out. For backups, write an AerospikeBackup, AerospikeBackupSchedule or AerospikeRestore with apiVersion: acko.io/v1alpha1";
 
