@@ -8,6 +8,7 @@ import io.acko.domain.observation.ServiceState;
 import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.preflight.SchedulingRoomSurvey;
+import io.acko.domain.spec.ClusterSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,6 +21,7 @@ import java.util.Optional;
  *     kept to detect whether the user has edited the resource since then
  * @param usedTokens force-reconcile annotations that have already caused a retry, but could not be
  *     removed
+ * @param spec the last observed spec, with the values that were derived from it
  * @param cache the validation result and the manifests of the last plan
  * @param retries the writes that are backing off
  * @param unsavedTrial the result of a trial (the single retry that an open circuit breaker allows),
@@ -35,6 +37,7 @@ public record ReconcileMemory(
     StaleCacheGuard guard,
     Optional<ClusterResource> resource,
     List<ForceRetryAnnotation> usedTokens,
+    Optional<ClusterSpec> spec,
     ComputationCache cache,
     WriteRetries retries,
     Optional<UnsavedTrial> unsavedTrial,
@@ -47,6 +50,7 @@ public record ReconcileMemory(
           StaleCacheGuard.NONE,
           Optional.empty(),
           List.of(),
+          Optional.empty(),
           new ComputationCache(),
           WriteRetries.NONE,
           Optional.empty(),

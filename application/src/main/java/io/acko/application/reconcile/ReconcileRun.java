@@ -31,6 +31,7 @@ import io.acko.domain.policy.preflight.SchedulingRoomSurvey;
 import io.acko.domain.policy.resources.NetworkIsolationPolicy;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.dynamicconfig.GetConfigQuery;
@@ -74,6 +75,7 @@ public final class ReconcileRun {
   private final Instant started;
 
   // Passed on to the next reconcile.
+  private Optional<ClusterSpec> spec;
   private ComputationCache cache;
   private WriteRetries retries;
   private Optional<FirstKeyReading> firstKeyReading;
@@ -100,6 +102,7 @@ public final class ReconcileRun {
     this.requests = new ReconcileRequests(io, time, memory.guard());
     this.status = new StatusCommit(key, requests, memory);
     this.started = requests.now();
+    this.spec = memory.spec();
     this.cache = memory.cache();
     this.retries = memory.retries();
     this.firstKeyReading = memory.firstKeyReading();
@@ -138,8 +141,15 @@ public final class ReconcileRun {
           end(Requeue.ON_CHANGE, "the cluster was deleted");
       case ReadResult.Unknown(String why) -> end(after(ReconcileTimeouts.CACHE_LAG), why);
       case ReadResult.Found(ObservedCluster cached) ->
-          new Progress.Continued<>(status.withMemory(cached).withSchedulingRoom(survey.room()));
+          new Progress.Continued<>(
+              withParsedSpec(status.withMemory(cached)).withSchedulingRoom(survey.room()));
     };
+  }
+
+  private ObservedCluster withParsedSpec(ObservedCluster cached) {
+    ClusterResource resource = spec.map(cached.resource()::reusing).orElse(cached.resource());
+    spec = Optional.of(resource.spec());
+    return cached.withResource(resource);
   }
 
   private Progress<ObservedCluster> requireOwnWrites(ObservedCluster cached) {
@@ -484,6 +494,7 @@ public final class ReconcileRun {
         requests.guard(),
         status.backingOff(),
         status.usedTokens(),
+        spec,
         cache,
         currentRetries(),
         status.unsavedTrial(),

@@ -116,6 +116,20 @@ class ReconcileRunTest {
   }
 
   @Test
+  void keepsTheParsedSpecUntilItIsEdited() {
+    ObservedCluster first = fresh();
+    run(first, _ -> new StepOutcome.Unchanged());
+
+    assertThat(plannedSpec(fresh())).isSameAs(first.spec());
+    assertThat(plannedSpec(Clusters.bare(Clusters.resource(Clusters.spec(4)))).size()).isEqualTo(4);
+  }
+
+  private ClusterSpec plannedSpec(ObservedCluster cluster) {
+    ReconcileRunResult end = run(cluster, _ -> new StepOutcome.Unchanged());
+    return end.report().decision().orElseThrow().observed().spec();
+  }
+
+  @Test
   void remembersWrites() {
     run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
     assertThat(memory.guard().written()).hasSize(7);
@@ -281,6 +295,7 @@ class ReconcileRunTest {
         guard,
         memory.resource(),
         memory.usedTokens(),
+        memory.spec(),
         memory.cache(),
         memory.retries(),
         memory.unsavedTrial(),
@@ -350,6 +365,7 @@ class ReconcileRunTest {
             memory.guard(),
             memory.resource(),
             List.of(new ForceRetryAnnotation(ForceRetryAnnotation.ANNOTATION, "true")),
+            memory.spec(),
             memory.cache(),
             memory.retries(),
             memory.unsavedTrial(),

@@ -1,6 +1,7 @@
 package io.acko.domain.capacity;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -47,7 +48,7 @@ public record Load(
   }
 
   Load times(double factor) {
-    SortedMap<String, OfSet> scaled = new TreeMap<>();
+    Map<String, OfSet> scaled = HashMap.newHashMap(sets.size());
     sets.forEach(
         (name, set) -> scaled.put(name, new OfSet(set.records * factor, set.dataBytes * factor)));
     return new Load(
@@ -90,6 +91,11 @@ public record Load(
         allSets,
         evictable || (other.evictable && surplus.records > 0),
         evictionCutoff);
+  }
+
+  /** Returns only the totals, which are cheaper to scale if there are many sets. */
+  Load withoutSets() {
+    return new Load(records, dataBytes, indexBytes, large, Map.of(), evictable, evictionCutoff);
   }
 
   Load withoutCutoff() {

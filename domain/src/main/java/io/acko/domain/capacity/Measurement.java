@@ -14,6 +14,7 @@ import io.acko.domain.status.NamespaceStatus;
 import io.acko.domain.status.NamespaceStatus.DiskPeak;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -123,7 +124,7 @@ final class Measurement {
   }
 
   private Load load(String name, List<ObservedNamespace> nodes) {
-    SortedMap<String, Load.OfSet> sets = new TreeMap<>();
+    Map<String, Load.OfSet> sets = new HashMap<>();
     nodes.forEach(
         one ->
             one.storage()

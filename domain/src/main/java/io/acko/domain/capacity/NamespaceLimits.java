@@ -4,6 +4,7 @@ import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.aerospike.conffile.ConfItem;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.parameter.ConfNumberParser;
+import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.observation.CapacitySetting;
 import io.acko.domain.observation.ObservedStorageUsage;
 import io.acko.domain.spec.ClusterSpec;
@@ -53,11 +54,9 @@ public record NamespaceLimits(
 
   /** Returns the limits that a server runs with. */
   public static NamespaceLimits of(ObservedStorageUsage storage) {
-    SortedMap<String, Quota> quotas = new TreeMap<>();
-    storage
-        .contents()
-        .sets()
-        .forEach((name, set) -> quotas.put(name, new Quota(set.recordQuota(), set.byteQuota())));
+    SortedMap<String, Quota> quotas =
+        ImmutableSortedMap.mapValues(
+            storage.contents().sets(), set -> new Quota(set.recordQuota(), set.byteQuota()));
     return new NamespaceLimits(
         medium(storage.files(), storage.devices()),
         parts(storage.files(), storage.devices()),

@@ -22,7 +22,7 @@ final class NodeForecast {
    *
    * @param load the likely amount of data, which is compared with the limits that stop writes
    * @param cautiousLoad a pessimistic amount, which is compared with the thresholds for record
-   *     eviction
+   *     eviction. Those apply to the whole namespace, so it lists no sets
    */
   private record Held(String name, NodeStorage storage, Load load, Load cautiousLoad) {
     double occupiedBytes() {
@@ -60,7 +60,10 @@ final class NodeForecast {
                     storage,
                     share,
                     dead.likelyBytes(),
-                    share.times(layout.peakFactor(node, name)).plusBytes(dead.cautiousBytes())));
+                    share
+                        .withoutSets()
+                        .times(layout.peakFactor(node, name))
+                        .plusBytes(dead.cautiousBytes())));
           }
         });
   }

@@ -44,8 +44,10 @@ public final class ImmutableSortedMap<K extends Comparable<? super K>, V> extend
     if (map instanceof ImmutableSortedMap<K, V> immutable) {
       return immutable;
     }
-    TreeMap<K, V> sorted =
-        map instanceof TreeMap<K, V> tree && tree.comparator() == null ? tree : new TreeMap<>(map);
+    SortedMap<K, V> sorted =
+        map instanceof SortedMap<K, V> tree && tree.comparator() == null
+            ? tree
+            : new TreeMap<>(map);
     Object[] keys = new Object[sorted.size()];
     Object[] values = new Object[keys.length];
     int at = 0;
@@ -58,9 +60,10 @@ public final class ImmutableSortedMap<K extends Comparable<? super K>, V> extend
 
   /** Copies a map with each value converted. */
   public static <A, B> SortedMap<String, B> mapValues(Map<String, A> map, Function<A, B> convert) {
-    SortedMap<String, B> converted = new TreeMap<>();
-    map.forEach((key, value) -> converted.put(key, convert.apply(value)));
-    return copyOf(converted);
+    ImmutableSortedMap<String, A> sorted = copyOf(map);
+    Object[] converted = new Object[sorted.size()];
+    Arrays.setAll(converted, at -> convert.apply(sorted.value(at)));
+    return new ImmutableSortedMap<>(sorted.keys, converted);
   }
 
   ImmutableSortedMap<K, V> with(K key, V value) {

@@ -24,6 +24,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -70,10 +71,22 @@ public record ClusterResource(
         finalizers,
         annotations,
         spec,
-        status,
+        sharing(spec, status),
         spec.document(),
         unread(spec.document()),
         ClusterDefaults.latest(key.name()));
+  }
+
+  /**
+   * Lets equal versions of the spec share one document. That saves memory, and the many comparisons
+   * between them then read nothing.
+   */
+  private static ClusterStatus sharing(ClusterSpec spec, ClusterStatus status) {
+    Function<JsonObject, JsonObject> shared = other -> spec.version(other).document();
+    return status.toBuilder()
+        .appliedSpec(status.appliedSpec().map(shared))
+        .acceptedSpec(status.acceptedSpec().map(shared))
+        .build();
   }
 
   private static TemplateResolution unread(JsonObject written) {
@@ -236,6 +249,29 @@ public record ClusterResource(
     return effective.equals(spec.document())
         ? this
         : copy(finalizers, annotations, spec.version(effective), status, template);
+  }
+
+  /**
+   * Returns an equal resource, which has the spec of an earlier reconcile unless it was edited.
+   * Each status write yields a new resource, which would otherwise derive every value again.
+   */
+  public ClusterResource reusing(ClusterSpec earlier) {
+    if (!earlier.equals(spec)) {
+      return this;
+    }
+    return new ClusterResource(
+        key,
+        uid,
+        version,
+        generation,
+        deleting,
+        finalizers,
+        annotations,
+        earlier,
+        sharing(earlier, status),
+        rawSpec.equals(earlier.document()) ? earlier.document() : rawSpec,
+        template,
+        defaults);
   }
 
   public ClusterResource withStatus(ClusterStatus other) {

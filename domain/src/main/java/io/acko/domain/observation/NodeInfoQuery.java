@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -83,7 +84,9 @@ public record NodeInfoQuery(int size) {
   public AerospikeNodeInfo read(InfoResponses first, InfoResponses second) {
     NodeInfoParser statistics = new NodeInfoParser(first.reading(STATISTICS), STATISTICS.text());
     SortedMap<String, NodeInfoParser> parsers = new TreeMap<>();
+    Map<String, Reading<List<InfoFields>>> sets = new TreeMap<>();
     for (String name : first.reading(NAMESPACES).known().orElse(List.of())) {
+      sets.put(name, second.reading(InfoCommands.sets(name)));
       InfoCommand<InfoFields> command = InfoCommands.namespace(name);
       parsers.put(name, new NodeInfoParser(second.reading(command), command.text()));
     }
@@ -100,8 +103,8 @@ public record NodeInfoQuery(int size) {
             statistics.count("migrate_partitions_remaining"),
             first.reading(PARTITION_GENERATION)),
         host(statistics),
-        service(statistics, parsers, first, second),
-        first.reading(NAMESPACES).map(_ -> namespaces(parsers, first, second)));
+        service(statistics, parsers, sets, first, second),
+        first.reading(NAMESPACES).map(_ -> namespaces(parsers, sets, first, second)));
   }
 
   /** Runs both requests against an in-process server. */
@@ -150,7 +153,10 @@ public record NodeInfoQuery(int size) {
   }
 
   private static SortedMap<String, ObservedNamespace> namespaces(
-      SortedMap<String, NodeInfoParser> parsers, InfoResponses first, InfoResponses answers) {
+      SortedMap<String, NodeInfoParser> parsers,
+      Map<String, Reading<List<InfoFields>>> sets,
+      InfoResponses first,
+      InfoResponses answers) {
     SortedMap<String, ObservedNamespace> namespaces = new TreeMap<>();
     parsers.forEach(
         (name, parser) ->
@@ -159,8 +165,9 @@ public record NodeInfoQuery(int size) {
                 parser.namespace(
                     answers.reading(InfoCommands.hasTruncatedSet(name)).is(true),
                     answers.reading(InfoCommands.histogramWithoutTtls(name)).known().orElse(0L),
-                    sets(name, answers),
-                    ObservedTruncations.of(name, first, answers),
+                    known(sets, name),
+                    ObservedTruncations.of(
+                        name, first, answers, Objects.requireNonNull(sets.get(name))),
                     first.reading(InfoCommands.replicas(name)))));
     return Collections.unmodifiableSortedMap(namespaces);
   }
@@ -168,6 +175,7 @@ public record NodeInfoQuery(int size) {
   private static ObservedService service(
       NodeInfoParser node,
       SortedMap<String, NodeInfoParser> namespaces,
+      Map<String, Reading<List<InfoFields>>> allSets,
       InfoResponses first,
       InfoResponses second) {
     SortedMap<String, Map<ServiceStatistic, Long>> statistics = new TreeMap<>();
@@ -178,7 +186,7 @@ public record NodeInfoQuery(int size) {
     namespaces.forEach(
         (name, parser) -> {
           String path = RunningConfig.namespace(name);
-          List<InfoFields> sets = sets(name, second);
+          List<InfoFields> sets = known(allSets, name);
           statistics.put(name, parser.serviceStatistics(sets.size()));
           second.reading(namespaceConfig(name)).known().ifPresent(one -> config.put(path, one));
           Stream.concat(
@@ -194,8 +202,9 @@ public record NodeInfoQuery(int size) {
     return InfoCommands.getConfig(new GetConfigContext.Namespace(name));
   }
 
-  private static List<InfoFields> sets(String namespace, InfoResponses answers) {
-    return answers.reading(InfoCommands.sets(namespace)).known().orElse(List.of());
+  private static List<InfoFields> known(
+      Map<String, Reading<List<InfoFields>>> sets, String namespace) {
+    return Objects.requireNonNull(sets.get(namespace)).known().orElse(List.of());
   }
 
   private static String setName(InfoFields set) {

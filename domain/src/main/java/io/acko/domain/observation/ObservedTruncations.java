@@ -28,10 +28,13 @@ public record ObservedTruncations(List<Truncation> stored, List<Truncation> inEf
 
   /** Combines the responses of a node. The result is unknown if one of them is. */
   static Reading<ObservedTruncations> of(
-      String namespace, InfoResponses first, InfoResponses second) {
+      String namespace,
+      InfoResponses first,
+      InfoResponses second,
+      Reading<List<InfoFields>> ofSets) {
     if (first.reading(TruncationCommands.STORED) instanceof Reading.Known(var stored)
         && second.reading(InfoCommands.namespace(namespace)) instanceof Reading.Known(var whole)
-        && second.reading(InfoCommands.sets(namespace)) instanceof Reading.Known(var sets)) {
+        && ofSets instanceof Reading.Known(var sets)) {
       List<Truncation> inEffect = new ArrayList<>();
       applied(namespace, "", whole).ifPresent(inEffect::add);
       for (InfoFields set : sets) {

@@ -1,6 +1,8 @@
 package io.acko.domain.policy;
 
 import io.acko.domain.admission.ValidatedSpec;
+import io.acko.domain.aerospike.conffile.ConfFile;
+import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.ExpectedConfig;
 import io.acko.domain.json.ImmutableSortedMap;
@@ -109,6 +111,14 @@ public sealed interface Computation<T> {
     @Override
     public ReplicationFactors compute() {
       return ReplicationFactors.inFile(data);
+    }
+  }
+
+  /** Parses an {@code aerospike.conf}; the result is empty if it is malformed. */
+  record ParsedFile(String text) implements Computation<Optional<ConfFile>> {
+    @Override
+    public Optional<ConfFile> compute() {
+      return ConfParser.parse(text).known();
     }
   }
 

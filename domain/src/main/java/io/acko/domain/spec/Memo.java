@@ -28,7 +28,14 @@ public final class Memo<A, T> {
     return known == null ? keep(argument, function.apply(argument)) : known;
   }
 
+  @SuppressWarnings("ReferenceEquality") // Only a shortcut before equals.
   private synchronized @Nullable T find(A argument) {
+    // The same instance is the usual case, and finding it reads no document.
+    for (int at = 0; at < arguments.size(); at++) {
+      if (arguments.get(at) == argument) {
+        return results.get(at);
+      }
+    }
     int at = arguments.indexOf(argument);
     return at < 0 ? null : results.get(at);
   }

@@ -2,14 +2,13 @@ package io.acko.domain.status;
 
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.spec.Uid;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -93,9 +92,9 @@ public record DisruptionState(
    * joined since.
    */
   public int replicasOf(String statefulSet) {
-    Set<String> pods = new TreeSet<>();
-    lastStable.ifPresent(stable -> pods.addAll(stable.pods().keySet()));
-    namespaces.values().forEach(history -> pods.addAll(history.stores().keySet()));
+    List<String> pods = new ArrayList<>();
+    lastStable.ifPresent(stable -> stable.pods().forEach((pod, _) -> pods.add(pod)));
+    namespaces.forEach((_, history) -> history.stores().forEach((pod, _) -> pods.add(pod)));
     return StableClusterSnapshot.replicasFor(pods, statefulSet);
   }
 

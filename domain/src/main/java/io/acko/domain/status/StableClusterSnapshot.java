@@ -51,12 +51,16 @@ public record StableClusterSnapshot(
 
   /** Returns the highest ordinal of the StatefulSet among these pods plus one; 0 if it has none. */
   static int replicasFor(Collection<String> pods, String statefulSet) {
-    for (int replicas = ClusterSpec.MAX_SIZE; replicas > 0; replicas--) {
-      if (pods.contains(statefulSet + "-" + (replicas - 1))) {
-        return replicas;
+    String prefix = statefulSet + "-";
+    int replicas = 0;
+    for (String pod : pods) {
+      // An ordinal has one digit, because of the limit on the cluster's size.
+      if (pod.length() == prefix.length() + 1 && pod.startsWith(prefix)) {
+        int ordinal = pod.charAt(prefix.length()) - '0';
+        replicas = ordinal < ClusterSpec.MAX_SIZE ? Math.max(replicas, ordinal + 1) : replicas;
       }
     }
-    return 0;
+    return replicas;
   }
 
   /** Returns whether both have the same cluster key and pods. */

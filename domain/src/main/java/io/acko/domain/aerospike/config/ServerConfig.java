@@ -60,11 +60,15 @@ public final class ServerConfig {
   /** What the parsed form depends on, besides the document. */
   private record Cluster(ObjectNames names, ClusterSpec spec) {}
 
+  private record Change(ServerConfig next, Cluster cluster, boolean addsConsoleLog) {}
+
   private final Optional<JsonObject> document;
   private final JsonObject network;
   private final Memo<ClusterDefaults, String> hashes = new Memo<>();
   private final Memo<Cluster, List<ParsedConfigSection>> namespaces = new Memo<>();
   private final Memo<Cluster, ConfFile> files = new Memo<>();
+  private final Memo<Cluster, ExpectedConfig> expectations = new Memo<>();
+  private final Memo<Change, ConfigChangeSet> changes = new Memo<>();
 
   /** Creates a configuration from its {@link #document}. */
   public ServerConfig(Optional<JsonObject> document) {
@@ -256,7 +260,9 @@ public final class ServerConfig {
 
   /** Returns the values that a server should report when it runs with this configuration. */
   public ExpectedConfig expected(ObjectNames names, ClusterSpec spec) {
-    return new ExpectedConfig(conf(names, spec, UnaryOperator.identity()), table(spec));
+    return expectations.get(
+        new Cluster(names, spec),
+        _ -> new ExpectedConfig(conf(names, spec, UnaryOperator.identity()), table(spec)));
   }
 
   /** Returns the changes from this configuration to the next one. */
@@ -271,6 +277,13 @@ public final class ServerConfig {
    *     operator adds by default
    */
   public ConfigChangeSet changeTo(
+      ServerConfig next, ObjectNames names, ClusterSpec spec, boolean addsConsoleLog) {
+    return changes.get(
+        new Change(next, new Cluster(names, spec), addsConsoleLog),
+        _ -> diff(next, names, spec, addsConsoleLog));
+  }
+
+  private ConfigChangeSet diff(
       ServerConfig next, ObjectNames names, ClusterSpec spec, boolean addsConsoleLog) {
     UnaryOperator<ConfFile> rendered =
         addsConsoleLog ? ServerConfig::withConsoleLog : UnaryOperator.identity();

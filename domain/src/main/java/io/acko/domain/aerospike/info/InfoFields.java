@@ -15,7 +15,7 @@ import java.util.Objects;
  */
 @Provisional
 public final class InfoFields {
-  private static final int BUCKETS = 256;
+  private static final int MAX_BUCKETS = 256;
 
   /** A low estimate of the length of one field, for the initial array size. */
   private static final int ESTIMATED_FIELD_LENGTH = 24;
@@ -26,7 +26,7 @@ public final class InfoFields {
   private final int[] offsets;
 
   /** The first field in each hash bucket, counted from 1; 0 if the bucket is empty. */
-  private final int[] first = new int[BUCKETS];
+  private final int[] first;
 
   /** The next field in the same bucket, counted from 1; 0 at the end of the bucket. */
   private final int[] next;
@@ -35,6 +35,8 @@ public final class InfoFields {
     this.text = text;
     this.offsets = offsets;
     this.next = new int[offsets.length / 3];
+    // A node reports up to a thousand sets, each with about a dozen fields.
+    this.first = new int[Math.min(MAX_BUCKETS, 2 * next.length + 1)];
     for (int i = next.length; i > 0; i--) {
       int bucket = bucket(text, offsets[3 * i - 3], offsets[3 * i - 2]);
       next[i - 1] = first[bucket];
@@ -43,9 +45,9 @@ public final class InfoFields {
   }
 
   /** A cheap hash that reads only two characters of the key. */
-  private static int bucket(String text, int from, int to) {
+  private int bucket(String key, int from, int to) {
     int length = to - from;
-    return (31 * length + 7 * text.charAt(from + length / 2) + text.charAt(to - 1)) % BUCKETS;
+    return (31 * length + 7 * key.charAt(from + length / 2) + key.charAt(to - 1)) % first.length;
   }
 
   /** One {@code key=value} pair. */

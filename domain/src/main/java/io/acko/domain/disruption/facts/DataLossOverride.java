@@ -11,6 +11,7 @@ import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ShellWord;
+import io.acko.domain.spec.SpecFunction;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -42,6 +43,9 @@ public record DataLossOverride(
 
   private static final String SEPARATOR = "@";
   private static final String DATA_LOSS = "the data loss";
+
+  private static final SpecFunction<Long, String> CHANGE_ID =
+      new SpecFunction<>((spec, generation) -> changeId(generation, spec.document()));
 
   /**
    * What a user can accept for an Aerospike namespace.
@@ -117,7 +121,7 @@ public record DataLossOverride(
   /** Reads the override of a stored AerospikeCluster. */
   public static DataLossOverride of(ClusterResource resource) {
     JsonObject spec = resource.spec().document();
-    String id = changeId(resource.generation(), spec);
+    String id = CHANGE_ID.apply(resource.spec(), resource.generation());
     // During a repair or a revert, the spec equals the applied spec, and a later repair would get
     // the same ID. The ID therefore includes the time of the last readiness change, so that the
     // consent expires when the cluster is Ready.

@@ -2,7 +2,6 @@ package io.acko.domain.policy.resources;
 
 import io.acko.domain.aerospike.conffile.ConfBlock;
 import io.acko.domain.aerospike.conffile.ConfFile;
-import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.disruption.facts.ReplacementLoss;
@@ -12,6 +11,7 @@ import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
@@ -151,8 +151,8 @@ final class EarlierConfigurationFiles {
    * settings follow the spec, because a new pod also has the spec's image and ports.
    */
   private Optional<Entry> withStorageOf(String hash) {
-    Optional<ConfFile> earlier = file(hash).flatMap(text -> ConfParser.parse(text).known());
-    Optional<ConfFile> desired = ConfParser.parse(render(context.spec())).known();
+    Optional<ConfFile> earlier = file(hash).flatMap(this::parse);
+    Optional<ConfFile> desired = parse(render(context.spec()));
     if (earlier.isEmpty() || desired.isEmpty()) {
       return Optional.empty();
     }
@@ -171,6 +171,10 @@ final class EarlierConfigurationFiles {
     String ownHash =
         JsonDigest.of(hashOf(context.spec()) + new ConfFile(List.copyOf(engines.values())).text());
     return Optional.of(new Entry(ownHash, combined.text(), /* isKept= */ true));
+  }
+
+  private Optional<ConfFile> parse(String text) {
+    return context.cache().get(new Computation.ParsedFile(text));
   }
 
   private static ConfBlock withEngine(ConfBlock namespace, SortedMap<String, ConfBlock> engines) {

@@ -64,13 +64,14 @@ public final class MinClusterSizePolicy {
       return new PolicyResult.InSync();
     }
     MembershipFiles files = new MembershipFiles(context);
+    SurplusFiles surplus = new SurplusFiles(context.safety());
     List<WriteStep> steps = new ArrayList<>();
     for (RackStatefulSet set : context.topology().statefulSets()) {
       context
           .owned(context.names().configMap(set.id()))
           .filter(configMap -> !isFromGoOperator(context, configMap))
           .filter(_ -> CopiedRack.of(context.observed(), set.id()).isEmpty())
-          .flatMap(configMap -> update(context, configMap, set.id(), files.of(set.id())))
+          .flatMap(configMap -> update(context, configMap, set.id(), files.of(set.id()), surplus))
           .ifPresent(steps::add);
     }
     return PolicyResult.of(steps);
@@ -83,7 +84,11 @@ public final class MinClusterSizePolicy {
   }
 
   private static Optional<WriteStep> update(
-      ReconcileContext context, ObservedObject configMap, int rack, JsonObject entries) {
+      ReconcileContext context,
+      ObservedObject configMap,
+      int rack,
+      JsonObject entries,
+      SurplusFiles surplus) {
     JsonObject data = configMap.body().map("data");
     JsonObject present = MembershipFiles.in(data);
     boolean hasMinimum =
@@ -108,7 +113,7 @@ public final class MinClusterSizePolicy {
         data.without(StartupFiles.SURPLUS_NAMESPACES)
             .without(StartupFiles.UNWATCHED_PODS)
             .without(StartupFiles.RESTART_WITNESS)
-            .overlaidBy(new SurplusFiles(context.safety()).permissions(rack));
+            .overlaidBy(surplus.permissions(rack));
     return data.equals(configMap.body().map("data"))
         ? Optional.empty()
         : Optional.of(context.replaceData(configMap, rack, data));

@@ -24,8 +24,12 @@ final class SurplusFiles {
 
   private final SafetyContext facts;
 
+  /** The same for all racks. It takes a capacity forecast for the absence of each pod. */
+  private final List<String> allowed;
+
   SurplusFiles(SafetyContext facts) {
     this.facts = facts;
+    this.allowed = SurplusNamespaces.allowed(facts);
   }
 
   /** Returns the desired entries of a rack. */
@@ -38,7 +42,6 @@ final class SurplusFiles {
 
   /** Returns the entries that let a pod start empty. They must be right even if the spec waits. */
   JsonObject permissions(int rack) {
-    List<String> allowed = SurplusNamespaces.allowed(facts);
     List<String> unwatched =
         facts.observed().pods().stream()
             .filter(pod -> !pod.containers().hasSurplusScript())

@@ -5,6 +5,7 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.SpecFunction;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,15 @@ import java.util.function.BiFunction;
  * PVC".
  */
 public final class NonPersistentNamespaces {
+  private record Origin(ClusterSpec before, ObjectNames names) {}
+
+  private static final SpecFunction<ObjectNames, SortedMap<String, String>> CAUSES =
+      new SpecFunction<>(
+          (spec, names) -> compare(spec, spec, names, (_, same) -> same.lossOnRestart()));
+
+  private static final SpecFunction<Origin, SortedMap<String, String>> ON_PLANNED_RESTART =
+      new SpecFunction<>((after, from) -> plannedLosses(from.before(), after, from.names()));
+
   private NonPersistentNamespaces() {}
 
   /** Returns the namespaces that lose their records when all pods stop. */
@@ -32,7 +42,7 @@ public final class NonPersistentNamespaces {
 
   /** Returns the namespaces that lose their records when all pods stop, each with the cause. */
   public static SortedMap<String, String> causes(ClusterSpec spec, ObjectNames names) {
-    return compare(spec, spec, names, (_, same) -> same.lossOnRestart());
+    return CAUSES.apply(spec, names);
   }
 
   /** Returns whether the spec has the namespace, and a new pod finds its records. */
@@ -83,6 +93,11 @@ public final class NonPersistentNamespaces {
    * It does not consider a refill, or a namespace that is removed.
    */
   public static SortedMap<String, String> onPlannedRestart(
+      ClusterSpec before, ClusterSpec after, ObjectNames names) {
+    return ON_PLANNED_RESTART.apply(after, new Origin(before, names));
+  }
+
+  private static SortedMap<String, String> plannedLosses(
       ClusterSpec before, ClusterSpec after, ObjectNames names) {
     // A pod may already run a namespace or a rack that only the later spec has.
     SortedMap<String, String> causes =

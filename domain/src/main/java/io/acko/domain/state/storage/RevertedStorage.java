@@ -40,12 +40,14 @@ public record RevertedStorage(String namespace, String problem) {
       ObservedCluster observed, BiPredicate<String, String> mayHoldOnlyCopy) {
     ClusterSpec spec = observed.spec();
     ClusterSpec applied = observed.resource().appliedSpec().orElse(spec);
+    RackTopology topology = RackTopology.of(observed);
     return RemovedRacks.withDesired(observed).stream()
-        .flatMap(rack -> inRack(observed, mayHoldOnlyCopy, applied, rack));
+        .flatMap(rack -> inRack(observed, topology, mayHoldOnlyCopy, applied, rack));
   }
 
   private static Stream<RevertedStorage> inRack(
       ObservedCluster observed,
+      RackTopology topology,
       BiPredicate<String, String> mayHoldOnlyCopy,
       ClusterSpec applied,
       Rack rack) {
@@ -55,8 +57,7 @@ public record RevertedStorage(String namespace, String problem) {
         List.of(
             ServerConfig.of(spec, rack).hash(observed.names()),
             ServerConfig.of(applied, before).hash(observed.names()));
-    List<String> pods =
-        RackTopology.of(observed).forRack(rack.id()).map(RackStatefulSet::pods).orElse(List.of());
+    List<String> pods = topology.forRack(rack.id()).map(RackStatefulSet::pods).orElse(List.of());
     // A rack that is removed from the spec falls back to its last fully applied settings, which
     // also reverts an unfinished edit. The message then advises keeping the rack for now.
     String other =
@@ -66,8 +67,10 @@ public record RevertedStorage(String namespace, String problem) {
       if (observed.pod(pod).map(ObservedPod::runningHash).filter(validated::contains).isPresent()) {
         continue;
       }
+      List<NamespaceStorage> inFile =
+          NamespaceStorage.inConfigMap(observed, rack.id(), applied.storageOf(before));
       for (NamespaceStorage desired : NamespaceStorage.of(spec, rack, observed.names())) {
-        NamespaceStorage.inConfigMap(observed, rack.id(), applied.storageOf(before)).stream()
+        inFile.stream()
             .filter(written -> written.name().equals(desired.name()))
             .filter(written -> !written.filesReadBy(desired).isEmpty())
             .flatMap(written -> problem(observed, mayHoldOnlyCopy, pod, written, desired).stream())
