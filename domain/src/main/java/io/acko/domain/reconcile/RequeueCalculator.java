@@ -114,6 +114,7 @@ final class RequeueCalculator {
                 : Requeue.ON_CHANGE;
         yield recheck(waits, now)
             .or(postponedWork)
+            .or(afterPreflight(decision, outcomes, now))
             .or(nextDisruptionPhase(decision, outcomes, status, now))
             .or(
                 StepOutcomes.failure(StepOutcomes.withoutMonitoring(decision, outcomes)).isPresent()
@@ -139,6 +140,29 @@ final class RequeueCalculator {
     Duration window = delays.stabilityWindow(decision.observed().resource());
     return new Requeue(
         PdbEvictionState.untilConfirmation(status.operatorState(), now, window).map(now::plus));
+  }
+
+  /**
+   * Requeues at once after a tested spec was first applied, and after its preflight pod was
+   * deleted. The first restart needs a reconcile without either write. Watch events would start
+   * these reconciles too, but the work queue keeps those a poll interval apart. Both happen once
+   * per preflight, so they cannot cause a fast loop.
+   */
+  private static Requeue afterPreflight(
+      ReconcileDecision decision, List<StepOutcome> outcomes, Instant now) {
+    ObservedCluster observed = decision.observed();
+    if (observed.preflight().pods().isEmpty() || !decision.plan().succeeded(outcomes)) {
+      return Requeue.ON_CHANGE;
+    }
+    boolean applied = decision.specAccepted() && !observed.resource().isSpecAccepted();
+    boolean deleted =
+        decision.plan().attempts(outcomes).stream()
+            .anyMatch(
+                one ->
+                    one.outcome() instanceof StepOutcome.Done
+                        && one.planned().step() instanceof WriteStep.Delete step
+                        && observed.preflight().pod(step.target().name()).isPresent());
+    return applied || deleted ? Requeue.at(now.plus(AFTER_WRITE)) : Requeue.ON_CHANGE;
   }
 
   /**

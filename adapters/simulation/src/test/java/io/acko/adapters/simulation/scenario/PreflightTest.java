@@ -8,9 +8,11 @@ import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.domain.breaker.BreakerOpenState;
+import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -20,6 +22,8 @@ import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.status.ClusterPhase;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +65,34 @@ class PreflightTest {
   void leavesNoPreflightPod() {
     assertThat(cluster.env().kubernetes().store().list(Kinds.POD))
         .noneMatch(StoredObject::isPreflightPod);
+  }
+
+  @Test
+  void firstRestartFollowsTheTestedChangeWithoutAPause() {
+    List<Instant> applied = new ArrayList<>();
+    List<Instant> restarted = new ArrayList<>();
+    cluster
+        .env()
+        .kubernetes()
+        .store()
+        .listen(
+            change -> {
+              if (change.by() != StoreWriter.OPERATOR) {
+                return;
+              }
+              if (change.isOf(Kinds.STATEFUL_SET)) {
+                applied.add(cluster.env().engine().now());
+              } else if (change.isOf(Kinds.POD)
+                  && change.after().terminating()
+                  && !change.after().isPreflightPod()) {
+                restarted.add(cluster.env().engine().now());
+              }
+            });
+    cluster.spec().protoFdMax(20_000);
+    apply();
+
+    assertThat(Duration.between(applied.getFirst(), restarted.getFirst()))
+        .isLessThan(ReconcileDelays.DEFAULT.pollInterval());
   }
 
   @Test
