@@ -93,6 +93,11 @@ public final class BenchmarkEnvironment implements AutoCloseable {
    *     pods
    */
   public static BenchmarkEnvironment open(Path kubeconfig, int pods) {
+    return withNodes(kubeconfig, MIN_NODES + pods / PODS_PER_NODE);
+  }
+
+  /** Like {@link #open}, with this number of Kubernetes nodes. */
+  static BenchmarkEnvironment withNodes(Path kubeconfig, int nodes) {
     KubernetesClient client =
         new KubernetesClientBuilder()
             .withConfig(Config.fromKubeconfig(kubeconfig.toFile()))
@@ -113,7 +118,7 @@ public final class BenchmarkEnvironment implements AutoCloseable {
               .create()
               .getMetadata()
               .getName();
-      return new BenchmarkEnvironment(client, MIN_NODES + pods / PODS_PER_NODE, namespace);
+      return new BenchmarkEnvironment(client, nodes, namespace);
     } catch (RuntimeException failed) {
       client.close();
       throw failed;
@@ -193,6 +198,14 @@ public final class BenchmarkEnvironment implements AutoCloseable {
         "the phase of " + name,
         timeout,
         () -> paused == "Paused".equals(cached(name).get("status", "phase")));
+  }
+
+  /** Removes {@code spec.operations}, so that another restart can be requested. */
+  void withdrawOperation(String name) {
+    Clusters.of(client)
+        .inNamespace(namespace)
+        .withName(name)
+        .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\": {\"operations\": null}}");
   }
 
   /** Makes the first node of a cluster unresponsive until the status shows that. */

@@ -36,15 +36,21 @@ final class MeasuredOperator implements AutoCloseable {
 
   /** Starts the process with the given JVM options and returns immediately. */
   static MeasuredOperator start(Path kubeconfig, String namespace, List<String> options) {
-    int port = freePort();
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(options);
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), "io.acko.bootstrap.Main"));
+    return start(command, kubeconfig, namespace);
+  }
+
+  /**
+   * Starts the operator with a command that runs the CLI in its own process, as a launcher does.
+   */
+  static MeasuredOperator start(List<String> cli, Path kubeconfig, String namespace) {
+    int port = freePort();
+    List<String> command = new ArrayList<>(cli);
     command.addAll(
         List.of(
-            "-cp",
-            System.getProperty("java.class.path"),
-            "io.acko.bootstrap.Main",
             "run",
             "--kubeconfig=" + kubeconfig,
             "--namespace=" + namespace,
