@@ -730,6 +730,13 @@ public enum PersistedKey {
       Writer.SERVER_CONTAINER,
       "The min-cluster-size of a server that stores records. The pod's next server uses it if the "
           + "ConfigMap has no value."),
+  TIMEOUT_COUNTS(
+      Kind.POD_FILE,
+      "/etc/aerospike/timeout-counts",
+      "a pod",
+      Writer.SERVER_CONTAINER,
+      "The server's counts of deletes that have timed out. When the server is stopped, the pod "
+          + "compares them with the current counts."),
   EMPTIED_NAMESPACES(
       Kind.POD_FILE,
       "/etc/aerospike/emptied-namespaces",

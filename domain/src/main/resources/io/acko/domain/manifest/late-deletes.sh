@@ -31,15 +31,36 @@ has_new_late_deletes() {
     is_recent "${write_deleted_at[$namespace]}" && late=1
   has_risen '_delete_timeout|_delete_repl_write' || [[ $late ]]
 }
+# Fails at the first other server that does not show this server's cluster within a second.
+do_all_members_respond() (
+  while read -r name host _; do
+    [[ $name == mesh-seed-address-port && $host != "$POD_NAME".* ]] || continue
+    ask "$host" 1 && [[ $key == "$seen" ]] || return
+  done < /configmap/aerospike.conf
+)
 # The note is written at once, because the pod can stop at any moment.
 check_late_deletes() {
   local witness
-  if has_new_late_deletes && ! is_recent "$changed_at" && ! has_late_deletes; then
+  if ! has_new_late_deletes; then
+    # The timeouts have ended although no member has left, so the note must stay.
+    if is_recent "${late_at[$namespace]}" && do_all_members_respond; then late_at[$namespace]=; fi
+  elif ! is_recent "$changed_at" && ! has_late_deletes; then
     read_witness "$first"
     witness_before[$namespace]=$witness late_at[$namespace]=$SECONDS unnoted[$namespace]=1
   fi
   [[ ${unnoted[$namespace]} ]] || return 0
   store_beside_each_file "$POD_NAME $seen late-deletes" && unnoted[$namespace]=
+}
+save_counts() {
+  local key
+  [[ "${counts[*]}" != "${saved-none}" ]] || return 0
+  for key in "${!counts[@]}"; do echo "$key:${counts[$key]}"; done > __COUNTS_FILE__ && saved=${counts[*]}
+}
+# Covers the time since the watcher's last round. Without its counts, any timeout is a new one.
+check_last_deletes() {
+  local key count
+  while IFS=: read -r key count; do counts[$key]=$count; done 2>/dev/null < __COUNTS_FILE__
+  info "namespace/$namespace" && has_new_late_deletes && store_beside_each_file "$POD_NAME 0 late-deletes"
 }
 # Deletes also time out just before a member leaves or this server is cut off. Those are harmless,
 # because the server that has missed them is filled again.

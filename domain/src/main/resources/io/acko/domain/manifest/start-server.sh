@@ -246,7 +246,12 @@ exec 3> >(
 reporter=$!
 
 server=
-trap 'if [ -z "$server" ]; then exit 143; fi; kill -TERM "$server"' TERM INT
+stop() {
+  [ -n "$server" ] || exit 143
+  timeout 2 bash -c 'eval "$__SURPLUS_VARIABLE__"' last-check 2>/dev/null
+  kill -TERM "$server"
+}
+trap stop TERM INT
 trap 'kill -HUP "$server"' HUP
 # The subshell becomes the server. No other process inherits the locks, so they end with the server.
 (lock_data_files; exec "$@") >&3 2>&3 3>&- &

@@ -12,6 +12,7 @@
 # $0 selects the task:
 #   watch           Keeps the witnesses up to date, marks missed writes, and notes the minimum.
 #   record          Writes them once, when the pod stops.
+#   last-check      Notes a late delete of the last moment, just before the server gets its SIGTERM.
 #   decide          Waits for the proof, empties the files, and lists the emptied namespaces.
 #   describe HOST   Prints the state of one server.
 __INFO_FUNCTION__
@@ -93,10 +94,10 @@ describe() {
   fi
   echo "$id $size $key $generation $uptime $minimum $progress $state$replicated"
 }
-# ask HOST: sets the variables that describe prints. A connection attempt can hang.
+# ask HOST [SECONDS]: sets the variables that describe prints. A connection attempt can hang.
 ask() {
   read -r id size key generation uptime minimum progress state replicated \
-    < <(timeout __QUERY_SECONDS__ bash -c "$__SCRIPT_VARIABLE__" describe "$1" 2>/dev/null)
+    < <(timeout "${2:-__QUERY_SECONDS__}" bash -c "$__SCRIPT_VARIABLE__" describe "$1" 2>/dev/null)
 }
 
 # The data files or raw devices by namespace, with their shadows.
@@ -191,6 +192,7 @@ watch() {
       fi
     fi
     each_namespace check_acknowledgements
+    save_counts
     if [[ $synced != "$seen" ]] && is_stable; then
       synced=$seen
       each_namespace sync_files
@@ -361,6 +363,7 @@ case $0 in
     while sleep 1 && kill -0 "$watcher"; do guard; done &
     while sleep 1; do watch; done ;;
   record) record ;;
+  last-check) connect_locally && each_namespace check_last_deletes ;;
   decide)
     read_offer
     each_namespace decide ;;

@@ -67,6 +67,10 @@ class SurplusScriptTest {
 
   private static final List<Integer> USED_BLOCKS = List.of(0, 1, 11, UNREAD_BLOCK);
 
+  /** Saves the wait until the first cluster is no longer a recent change. */
+  private static final UnaryOperator<String> WITHOUT_RECENT_CHANGE =
+      script -> script.replace("is_recent \"$changed_at\"", "false");
+
   @TempDir Path directory;
   private UnaryOperator<String> edit = UnaryOperator.identity();
   private final List<Node> nodes = new ArrayList<>();
@@ -385,11 +389,10 @@ class SurplusScriptTest {
   @ValueSource(strings = {"client_delete_timeout=1", "client_write_timeout=2;deleted_last_bin=9"})
   @Tag("full")
   void keepsTheRecordsAfterALateDeleteWhoeverProvidesAWitness(String counter) throws Exception {
-    edit = script -> script.replace("<= 10))", "<= 1))");
+    edit = WITHOUT_RECENT_CHANGE;
     Process watch = start("watch");
     try {
       awaitWitness(true);
-      nodes.getFirst().awaitRounds(3);
       nodes.getFirst().set(counter);
       awaitWitness(false);
       nodes.getFirst().awaitRounds(3);
@@ -411,7 +414,7 @@ class SurplusScriptTest {
   @Test
   @Tag("full")
   void keepsTheRecordsIfTheServerStopsRightAfterALateDelete() throws Exception {
-    edit = script -> script.replace("is_recent \"$changed_at\"", "false");
+    edit = WITHOUT_RECENT_CHANGE;
     Process watch = start("watch");
     try {
       awaitWitness(true);
@@ -423,6 +426,26 @@ class SurplusScriptTest {
     nodes.forEach(node -> node.set(WITHOUT_POD));
 
     assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, empty", "4, keeps"})
+  @Tag("full")
+  void lastCheckNotesATimeoutThatTheWatcherHasNotSeen(int timeouts, String outcome)
+      throws Exception {
+    nodes.getFirst().set("client_delete_timeout=3");
+    Process watch = start("watch");
+    try {
+      awaitWitness(true);
+    } finally {
+      stop(watch);
+    }
+    nodes.getFirst().set("client_delete_timeout=" + timeouts);
+
+    run("last-check");
+
+    nodes.forEach(node -> node.set(WITHOUT_POD));
+    assertThat(decide()).isEqualTo(outcome);
   }
 
   @ParameterizedTest
@@ -466,18 +489,20 @@ class SurplusScriptTest {
   @Test
   @Tag("full")
   void deletesThatTimeOutAsTheServerIsCutOffLeaveItsWitness() throws Exception {
-    edit = script -> script.replace("<= 10))", "<= 2))");
+    edit = WITHOUT_RECENT_CHANGE;
     Process watch = start("watch");
     try {
       awaitWitness(true);
-      nodes.getFirst().awaitRounds(4);
+      nodes.getLast().set("silent=true");
       nodes.getFirst().set("client_delete_timeout=1");
-      nodes.getFirst().awaitRounds(1);
+      awaitWitness(false);
+      nodes.getFirst().awaitRounds(2);
       nodes.getFirst().set("cluster-stable=ERROR::unstable-cluster");
-      nodes.getFirst().awaitRounds(4);
+      awaitWitness(true);
     } finally {
       stop(watch);
     }
+    nodes.getLast().values.remove("silent");
     nodes.forEach(node -> node.set(WITHOUT_POD));
 
     assertThat(decide()).isEqualTo("empty");
