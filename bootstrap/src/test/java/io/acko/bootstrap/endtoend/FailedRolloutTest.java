@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 @WithControlPlane
 class FailedRolloutTest {
   private static final String LAST_WORDS =
-      "CRITICAL (config): invalid value 424242 for proto-fd-max";
+      "line 4 :: proto-fd-max must be >= 1024 and <= 400000, not 424242";
 
   private static final PodHooks HOOKS =
       new PodHooks(

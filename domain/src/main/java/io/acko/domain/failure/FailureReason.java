@@ -191,7 +191,8 @@ public enum FailureReason implements ApiEnum {
       "a container keeps terminating, and the spec alone does not explain why",
       "read the container's log",
       AdviceCommand.PREVIOUS_LOG,
-      /* clusterAdvice= */ Advice.of("correct the spec").or(LastResort.SKIP_PREFLIGHT)),
+      /* clusterAdvice= */ Advice.of("remove the cause that the message names, or correct the spec")
+          .or(LastResort.SKIP_PREFLIGHT)),
   POD_NOT_STARTED(
       "PodNotStarted",
       FailureKind.TRANSIENT,

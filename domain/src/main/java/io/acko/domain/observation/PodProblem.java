@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
  * Why a pod or one of its containers does not run. The value stays the same through the kubelet's
  * cycle of attempts and back-offs, so that reporting it causes no repeated writes or events.
  *
+ * @param reason {@code REJECTED_BY_AEROSPIKE} is only a suspicion, until {@link
+ *     ConfigRejections#isProven} has confirmed it
  * @param cause the reason that the status shows. It can be more precise than {@code reason}, which
  *     the circuit breaker uses
  * @param container empty if the problem concerns the whole pod
@@ -70,16 +72,6 @@ public record PodProblem(
   private static final Pattern LOG_PREFIX =
       Pattern.compile("^.*?(?=(CRITICAL|WARNING|INFO|DEBUG|DETAIL) \\([\\w-]+\\): )");
 
-  /** Startup errors that depend on the data, the volumes or the Kubernetes node. */
-  private static final Pattern ENVIRONMENT =
-      Pattern.compile(
-          "CRITICAL \\((drv[_-]\\w+|storage|flat|record|index|sindex|smd|arenax|xmem|alloc"
-              + "|hardware|os)\\)"
-              + "|(?i:no space left|quota exceeded|input/output error|already in use"
-              + "|allocate|out of memory|too many open files"
-              + "|best-practices|can't connect to"
-              + "|unable to open (device|file|shadow)|temporar(y failure|ily unavailable))");
-
   /**
    * Matches the end of a scheduler message, which lists what else the scheduler has tried without
    * success.
@@ -106,6 +98,12 @@ public record PodProblem(
         "",
         reason,
         line("", SCHEDULER_ATTEMPTS.matcher(message).replaceFirst("")));
+  }
+
+  /** The problem of a pod that its kubelet has refused to run, such as {@code SysctlForbidden}. */
+  public static PodProblem refused(String reason, String message) {
+    return new PodProblem(
+        FailureReason.POD_NOT_STARTED, Reason.POD_REFUSED, "", reason, shorten(message));
   }
 
   /** The problem of a pod that has IP addresses, but no address that Community Edition can use. */
@@ -172,20 +170,15 @@ public record PodProblem(
     // The output of a user's container may contain secrets.
     String cause = QUOTED.contains(container) ? cause(message) : "";
     String detail = joined(where, cause);
-    Optional<Reason> known = StartFailures.in(cause);
-    if (known.isPresent()) {
-      return new PodProblem(
-          FailureReason.CONTAINER_CRASHED, known.get(), container, CRASH_LOOP, detail);
+    // A server that has started in this pod before has accepted its configuration.
+    if (container.equals(ObjectNames.SERVER_CONTAINER)
+        && message.startsWith(NEVER_STARTED)
+        && ConfigRejections.mayBeIn(cause)) {
+      return new PodProblem(FailureReason.REJECTED_BY_AEROSPIKE, container, CRASH_LOOP, detail);
     }
-    // The server counts as having rejected its configuration only if it has never started in this
-    // pod, and its CRITICAL error does not depend on the environment.
-    boolean rejected =
-        container.equals(ObjectNames.SERVER_CONTAINER)
-            && message.startsWith(NEVER_STARTED)
-            && cause.contains("CRITICAL")
-            && !ENVIRONMENT.matcher(cause).find();
     return new PodProblem(
-        rejected ? FailureReason.REJECTED_BY_AEROSPIKE : FailureReason.CONTAINER_CRASHED,
+        FailureReason.CONTAINER_CRASHED,
+        StartFailures.in(cause).orElse(Reason.CONTAINER_CRASHED),
         container,
         CRASH_LOOP,
         detail);
@@ -232,6 +225,7 @@ public record PodProblem(
   public static boolean mayDependOnData(Reason cause) {
     return (StartFailures.includes(cause)
             && cause != Reason.OPEN_FILE_LIMIT_TOO_LOW
+            && cause != Reason.NAME_NOT_RESOLVED
             && cause != Reason.DATA_FILE_IN_USE)
         || cause == Reason.OOM_KILLED
         || cause == Reason.CONTAINER_CRASHED;

@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
 /**
  * Recognizes why a server has aborted, from the CRITICAL line in its log (server 8.1.2).
  *
- * <p>It covers the failures that are caused by the volumes, the data on them, or the limits of the
- * Kubernetes node. The spec alone causes none of them. Each failure maps to a {@link Reason}, whose
- * action says how to fix it.
+ * <p>It covers the failures that are caused by the volumes, the data on them, the resolver, or the
+ * limits of the Kubernetes node. The spec alone causes none of them. Each failure maps to a {@link
+ * Reason}, whose action says how to fix it.
  */
 public final class StartFailures {
   /**
@@ -54,6 +54,9 @@ public final class StartFailures {
               DRIVER,
               "hit stop-writes limit|can't add record to index"),
           row(Reason.METADATA_DAMAGED, "smd", "invalid file"),
+          new Row(
+              Reason.NAME_NOT_RESOLVED,
+              Pattern.compile("Error while converting address '.*; CRITICAL \\(config\\)")),
           row(Reason.OPEN_FILE_LIMIT_TOO_LOW, "config", "system file descriptors not enough"));
 
   private record Row(Reason reason, Pattern line) {}

@@ -451,6 +451,11 @@ public enum Reason implements ApiEnum {
       Category.POD,
       "the server does not start, because its container's limit of open files is lower than proto-fd-max",
       "lower service.proto-fd-max in spec.aerospikeConfig to below the limit in the message, or raise the container runtime's hard limit of open files"),
+  NAME_NOT_RESOLVED(
+      "NameNotResolved",
+      Category.POD,
+      "the server does not start, because a host name in its configuration does not resolve",
+      "publish a DNS record with an IPv4 address for the name in the message, or repair DNS, and the start is retried automatically; if the name is wrong, correct it in spec.aerospikeConfig.network"),
   CONTAINER_CRASHED(FailureReason.CONTAINER_CRASHED, Category.POD),
   STATEFUL_SET_NOT_RESTORED(
       "StatefulSetNotRestored",
@@ -462,6 +467,11 @@ public enum Reason implements ApiEnum {
   POD_NOT_CREATED(FailureReason.POD_NOT_CREATED, Category.POD),
   NO_IPV4_ADDRESS(FailureReason.NO_IPV4_ADDRESS, Category.POD),
   POD_NOT_STARTED(FailureReason.POD_NOT_STARTED, Category.POD),
+  POD_REFUSED(
+      "PodRefused",
+      Category.POD,
+      "the kubelet refuses to run a pod, for example because of a forbidden sysctl or a lack of memory; this is reported until a kubelet accepts a replacement",
+      "change the setting in spec.podSpec that the message names, or make the Kubernetes node accept the pod; for a sysctl, add it to the kubelet's allowedUnsafeSysctls"),
   POD_PENDING(
       "PodPending",
       Category.POD,

@@ -24,7 +24,7 @@ class PodProblemTest {
       textBlock =
           """
       | CRITICAL (config): (cfg.c:1658) line 5 :: unknown config parameter name 'x' | REJECTED_BY_AEROSPIKE
-      WARNING (socket): (socket.c:778) 99 (Cannot assign requested address) | CRITICAL (service): no socket | REJECTED_BY_AEROSPIKE
+      WARNING (socket): (socket.c:778) Error while binding to 192.0.2.1:3000: 99 (Cannot assign requested address) | CRITICAL (service): no socket | REJECTED_BY_AEROSPIKE
       WARNING (socket): (socket.c:778) 98 (Address already in use) | CRITICAL (service): no socket | CONTAINER_CRASHED
       WARNING (socket): Temporary failure in name resolution | CRITICAL (config): Invalid access address | CONTAINER_CRASHED
       | CRITICAL (config): {test} unable to open device /dev/x: No such file or directory | CONTAINER_CRASHED
@@ -85,6 +85,18 @@ class PodProblemTest {
             "CRITICAL (config): (cfg.c:4783) 10000 system file descriptors not enough, config specified 15000");
 
     assertThat(problem.cause()).isEqualTo(Reason.OPEN_FILE_LIMIT_TOO_LOW);
+    assertThat(PodProblem.mayDependOnData(problem.cause())).isFalse();
+  }
+
+  @Test
+  void nameThatDoesNotResolveHasItsCauseAndPermitsNoRefill() {
+    PodProblem problem =
+        server(
+            PodProblem.NEVER_STARTED
+                + "\nWARNING (socket): (socket.c:216) Error while converting address 'a.example': Name or service not known"
+                + "\nCRITICAL (config): (cfg.c:5540) Invalid access address: a.example");
+
+    assertThat(problem.cause()).isEqualTo(Reason.NAME_NOT_RESOLVED);
     assertThat(PodProblem.mayDependOnData(problem.cause())).isFalse();
   }
 

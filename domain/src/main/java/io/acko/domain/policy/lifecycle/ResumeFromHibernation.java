@@ -43,6 +43,7 @@ record ResumeFromHibernation(ReconcileContext context, HibernationState hibernat
   private static final Set<Reason> CURABLE =
       Set.of(
           Reason.OPEN_FILE_LIMIT_TOO_LOW,
+          Reason.NAME_NOT_RESOLVED,
           Reason.INDEX_EXCEEDS_MEMORY,
           Reason.OOM_KILLED,
           Reason.VOLUME_OUT_OF_SPACE,

@@ -13,6 +13,7 @@ import io.acko.domain.manifest.PreflightPodManifest;
 import io.acko.domain.manifest.PreflightPods;
 import io.acko.domain.manifest.SchedulingConstraints;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ConfigRejections;
 import io.acko.domain.observation.InheritedLabels;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
@@ -481,11 +482,21 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   }
 
   private Failure failureOf(PodProblem problem) {
+    boolean isUnproven =
+        problem.reason() == FailureReason.REJECTED_BY_AEROSPIKE
+            && !ConfigRejections.isProven(problem, pod().orElseThrow(), observed, rack);
+    FailureReason reason = isUnproven ? FailureReason.CONTAINER_CRASHED : problem.reason();
     Failure failure =
         isInconclusive(problem)
-            ? new Failure.Inconclusive(problem.reason(), FAILED + describe(problem))
-            : new Failure.PodFailed(problem.reason(), FAILED + describe(problem));
-    return problem.cause() == Reason.OPEN_FILE_LIMIT_TOO_LOW ? tooManyFiles(failure) : failure;
+            ? new Failure.Inconclusive(reason, FAILED + describe(problem))
+            : new Failure.PodFailed(reason, FAILED + describe(problem));
+    return switch (problem.cause()) {
+      case OPEN_FILE_LIMIT_TOO_LOW -> tooManyFiles(failure);
+      // Skipping the preflight is no way out, because a database pod would fail too.
+      case NAME_NOT_RESOLVED, POD_REFUSED ->
+          new Failure.Explained(failure, failure.message(), problem.cause().advice());
+      default -> failure;
+    };
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.breaker.CircuitBreaker;
 import io.acko.domain.disruption.checks.DisruptionGuard;
@@ -25,6 +26,7 @@ import io.acko.domain.observation.StartFailures;
 import io.acko.domain.state.storage.RevertedStorage;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.PodFailures;
+import io.acko.domain.state.topology.RefusedPods;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
@@ -34,6 +36,7 @@ import io.acko.domain.status.Reason;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds why a change cannot start or finish. */
 final class ChangeProblems {
@@ -107,6 +110,19 @@ final class ChangeProblems {
    * would fail too.
    */
   private static Optional<Problem> restartFailure(StatusInput input, Disruption disruption) {
+    List<Problem> refusals =
+        disruption.pods().keySet().stream()
+            .flatMap(pod -> RefusedPods.problem(input.observed(), pod, input.now()).stream())
+            .filter(Problem::needsPerson)
+            .toList();
+    if (!refusals.isEmpty()) {
+      return Optional.of(
+          restartFailure(
+              refusals.stream().map(Problem::subject),
+              refusals.stream().map(Problem::message),
+              Reason.POD_REFUSED.advice()));
+    }
+
     List<ObservedPod> failed =
         input.observed().pods().stream()
             .filter(pod -> disruption.pods().containsKey(pod.name()) && !pod.terminating())
@@ -116,20 +132,26 @@ final class ChangeProblems {
                         || PendingPods.severityOfWait(pod, input.now()) != Problem.Severity.INFO)
             .filter(pod -> pod.problem().isPresent() && !PendingPods.isCured(input.observed(), pod))
             .filter(pod -> !PendingPods.isRecovering(input.observed(), pod))
+            .filter(pod -> RefusedPods.refusal(pod).isEmpty())
             .toList();
     if (failed.isEmpty()) {
       return Optional.empty();
     }
-    String causes =
-        failed.stream()
-            .map(pod -> pod.name() + " fails to start: " + pod.problem().orElseThrow())
-            .collect(Collectors.joining("; "));
     return Optional.of(
-        new Problem(
-            Reason.RESTART_FAILED,
-            failed.stream().map(ObservedPod::name).collect(Collectors.joining(", ")),
-            causes + "; no other pod is restarted until this is fixed",
+        restartFailure(
+            failed.stream().map(ObservedPod::name),
+            failed.stream()
+                .map(pod -> pod.name() + " fails to start: " + pod.problem().orElseThrow()),
             afterFailedRestart(input, failed)));
+  }
+
+  private static Problem restartFailure(Stream<String> pods, Stream<String> causes, Advice advice) {
+    return new Problem(
+        Reason.RESTART_FAILED,
+        pods.collect(Collectors.joining(", ")),
+        causes.collect(Collectors.joining("; "))
+            + "; no other pod is restarted until this is fixed",
+        advice);
   }
 
   private static Advice afterFailedRestart(StatusInput input, List<ObservedPod> failed) {
@@ -217,7 +239,7 @@ final class ChangeProblems {
     }
 
     Optional<Problem> failure = input.retries().problem();
-    if (failure.isEmpty() && PhaseCalculator.isRetrying(input)) {
+    if (failure.isEmpty() && (PhaseCalculator.isRetrying(input) || repeatsPreflight(input))) {
       failure =
           Optional.of(
               new Problem(
@@ -228,6 +250,16 @@ final class ChangeProblems {
     }
     return failure.map(
         problem -> problem.is(Category.RETRYING) ? retried(problem, input.breaker()) : problem);
+  }
+
+  /**
+   * Returns whether a new preflight pod is testing a change whose preflight has failed. That
+   * failure stays a problem until a pod has passed, so that it keeps its age through the retries.
+   */
+  private static boolean repeatsPreflight(StatusInput input) {
+    return input.breaker().state() instanceof BreakerClosedState closed
+        && closed.reportedReasons().stream().anyMatch(FailureReason::concernsPod)
+        && input.firstWait().filter(wait -> wait.reason() == Reason.PREFLIGHT_RUNNING).isPresent();
   }
 
   private static Problem retried(Problem problem, CircuitBreaker breaker) {

@@ -132,7 +132,7 @@ final class PendingCures {
     return switch (failure) {
       case OOM_KILLED -> addsMemory;
       case INDEX_EXCEEDS_MEMORY -> addsMemory || editsConfig;
-      case OPEN_FILE_LIMIT_TOO_LOW, REJECTED_BY_AEROSPIKE -> editsConfig;
+      case OPEN_FILE_LIMIT_TOO_LOW, NAME_NOT_RESOLVED, REJECTED_BY_AEROSPIKE -> editsConfig;
       case IMAGE_PULL_FAILED -> !pod.revision().image().equals(requested.image());
       case RESTART_FAILED -> true;
       default -> false;

@@ -22,6 +22,7 @@ import io.acko.domain.status.LastBackup;
 import io.acko.domain.status.Member;
 import io.acko.domain.status.MigrationStatus;
 import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -284,8 +285,9 @@ public final class StatusCalculator {
         status.phase(),
         status.conditionList().stream().map(one -> List.of(one.type(), one.status())).toList(),
         RolloutEvents.deferralReason(status),
+        // Only the status remembers a refusal after the refused pod has been replaced.
         status.problems().stream()
-            .filter(Problem::needsPerson)
+            .filter(problem -> problem.needsPerson() || problem.reason() == Reason.POD_REFUSED)
             .map(problem -> List.of(problem.reason(), problem.severity(), problem.subject()))
             .toList(),
         status.members().values().stream().filter(Member::isMissing).toList(),

@@ -135,6 +135,7 @@ public final class PendingPods {
                   () ->
                       unreadNode(pod)
                           .map(text -> problem(Reason.KUBERNETES_NODE_DOWN, pod.name(), text)))
+              .or(() -> RefusedPods.problem(observed, pod.name(), now))
               .or(() -> closesConnections(pod))
               .or(() -> hung(pod))
               .or(() -> failureOrWait(pod, now));
@@ -151,8 +152,24 @@ public final class PendingPods {
     }
     for (RackStatefulSet set : topology.statefulSets()) {
       nextToCreate(set).flatMap(name -> notCreated(set, name)).ifPresent(all::add);
+      for (String name : set.pods()) {
+        if (observed.pod(name).isEmpty()) {
+          RefusedPods.problem(observed, name, now).ifPresent(refusal -> addRefusal(refusal, all));
+        }
+      }
     }
     return all;
+  }
+
+  /**
+   * Adds the refusal of a pod that has been deleted since. It replaces a short wait for the
+   * creation of the next pod, but not an error of that creation.
+   */
+  private static void addRefusal(Problem refusal, List<Problem> all) {
+    all.removeIf(other -> other.subject().equals(refusal.subject()) && !other.needsPerson());
+    if (all.stream().noneMatch(other -> other.subject().equals(refusal.subject()))) {
+      all.add(refusal);
+    }
   }
 
   /**

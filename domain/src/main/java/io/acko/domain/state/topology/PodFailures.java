@@ -3,6 +3,7 @@ package io.acko.domain.state.topology;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
+import io.acko.domain.observation.ConfigRejections;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
@@ -25,6 +26,10 @@ public final class PodFailures {
         .problem()
         .filter(problem -> problem.reason().kind() == FailureKind.PERMANENT && !pod.terminating())
         .filter(_ -> hasRevision(pod, observed.spec(), observed.names()) && !hasRun(observed, pod))
+        .filter(
+            problem ->
+                observed.spec().rack(pod.rack()).stream()
+                    .anyMatch(rack -> ConfigRejections.isProven(problem, pod, observed, rack)))
         .map(
             problem ->
                 new Failure.StartRejected(pod.name(), "Pod " + pod.name() + ": " + problem.text()));

@@ -41,7 +41,8 @@ final class PreflightFixture {
           "aerospike-server",
           "Error",
           1,
-          PodProblem.NEVER_STARTED + "\nCRITICAL (config): (cfg.c:1) bad address");
+          PodProblem.NEVER_STARTED
+              + "\nCRITICAL (config): (cfg.c:1665) line 9 :: mode has unknown value 'bad'");
   static final PodProblem NO_IMAGE =
       PodProblem.waiting("aerospike-server", "absent:1", "ErrImagePull", "").orElseThrow();
 

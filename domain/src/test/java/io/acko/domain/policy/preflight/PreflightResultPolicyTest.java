@@ -50,7 +50,7 @@ class PreflightResultPolicyTest {
   void rejectionOpensTheBreakerAndATrialRepeatsThePreflightWithoutANewEvent() {
     assertThat(test.withPod(REJECTED).steps()).isEmpty();
     List<ClusterEvent> first = warnings(test.reconcile());
-    assertThat(first).singleElement().asString().contains("PermanentError", "bad address");
+    assertThat(first).singleElement().asString().contains("PermanentError", "has unknown value");
 
     test.cluster.later(Duration.ofHours(1));
     assertThat(test.withoutPod().steps()).containsExactly("Apply Pod");

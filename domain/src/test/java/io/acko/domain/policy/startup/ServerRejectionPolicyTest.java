@@ -19,8 +19,10 @@ import org.junit.jupiter.api.Test;
 
 /** Only a rejection that follows from the spec opens the breaker, and no failure is repeated. */
 class ServerRejectionPolicyTest {
-  private static final String WARNING = "WARNING (socket): (socket.c:778) Error while binding";
-  private static final String CRITICAL = "CRITICAL (service): (service.c:238) no service socket";
+  private static final String WARNING =
+      "WARNING (config): (cfg.c:1649) line 3 :: 'x' is deprecated";
+  private static final String CRITICAL =
+      "CRITICAL (config): (cfg.c:1658) line 5 :: unknown config parameter name 'y'";
   private static final PodProblem REJECTED =
       PodProblem.terminated(
           ObjectNames.SERVER_CONTAINER,

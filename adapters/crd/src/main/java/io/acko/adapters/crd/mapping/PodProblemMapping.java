@@ -15,6 +15,9 @@ final class PodProblemMapping {
   /** When a container waits for one of these reasons, its last termination shows the real cause. */
   private static final Set<String> RESTARTING = Set.of("CrashLoopBackOff", "RunContainerError");
 
+  /** How the kubelet begins the message of a pod that it does not admit. */
+  private static final String REFUSAL = "Pod was rejected";
+
   private PodProblemMapping() {}
 
   /**
@@ -100,9 +103,15 @@ final class PodProblemMapping {
   }
 
   private static Optional<PodProblem> failed(JsonObject status) {
-    return status.has("phase", "Failed")
-        ? Optional.of(
-            PodProblem.ofPod(status.text("reason").orElse("Failed"), text(status, "message")))
-        : Optional.empty();
+    if (!status.has("phase", "Failed")) {
+      return Optional.empty();
+    }
+    String reason = status.text("reason").orElse("Failed");
+    String message = text(status, "message");
+    // The status of a refused pod lists no containers, unless the kubelet adds them later.
+    boolean isRefused =
+        message.startsWith(REFUSAL) || (status.has("reason") && !status.has("containerStatuses"));
+    return Optional.of(
+        isRefused ? PodProblem.refused(reason, message) : PodProblem.ofPod(reason, message));
   }
 }

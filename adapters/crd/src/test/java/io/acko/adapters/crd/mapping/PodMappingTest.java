@@ -9,6 +9,7 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
+import io.acko.domain.status.Reason;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Duration;
@@ -425,6 +426,22 @@ class PodMappingTest {
   void reportsEvictionReason() {
     assertThat(read("status: {phase: Failed, reason: Evicted, message: low on memory}").problem())
         .hasValue("Evicted: low on memory");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          POD_REFUSED     | reason: OutOfcpu, message: not enough
+          POD_REFUSED     | reason: Evicted, message: "Pod was rejected: disk", containerStatuses: [{name: a}]
+          POD_NOT_STARTED | reason: Evicted, message: low on memory, containerStatuses: [{name: a}]
+          POD_NOT_STARTED | message: gone
+          """)
+  void refusedPodDiffersFromOneThatFailedLater(Reason cause, String status) {
+    assertThat(read("status: {phase: Failed, " + status + "}").containers().problem())
+        .map(PodProblem::cause)
+        .hasValue(cause);
   }
 
   @Test

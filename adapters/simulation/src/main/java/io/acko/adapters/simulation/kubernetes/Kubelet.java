@@ -27,6 +27,7 @@ final class Kubelet implements StoreChange.Listener {
   private static final Duration PROBE_PERIOD = Duration.ofSeconds(10);
   private static final Duration JOIN_PROBE_PERIOD = Duration.ofSeconds(2);
   private static final Duration NODE_GRACE_PERIOD = Duration.ofSeconds(40);
+  private static final Duration ADMISSION_TIME = Duration.ofSeconds(1);
   private static final Duration INIT_POLL_INTERVAL = Duration.ofSeconds(2);
 
   /** A server stops by itself, so it does not use up a grace period of hours. */
@@ -131,12 +132,20 @@ final class Kubelet implements StoreChange.Listener {
       end(pod);
     } else if (!pod.pod().node().isEmpty() && begun.add(pod.uid().text())) {
       Duration pull = random.between(Duration.ofMillis(500), Duration.ofSeconds(15));
-      engine.after(pull, () -> mount(pod));
+      if (pod.forbiddenSysctl().isPresent()) {
+        engine.after(ADMISSION_TIME, () -> refuse(pod));
+      } else {
+        engine.after(pull, () -> mount(pod));
+      }
     } else if (isGated(pod) && !pod.pod().nodeUnreachable()) {
       updateReadiness(pod);
     } else if (isGateClosed(pod) != isGateClosed(change.before())) {
       engine.after(JOIN_PROBE_PERIOD, () -> probe(pod, pod.pod().address()));
     }
+  }
+
+  private void refuse(StoredObject seen) {
+    living(seen).ifPresent(pod -> update(pod, state -> state.refused(engine.now())));
   }
 
   /** Updates pod readiness after a readiness gate change. */

@@ -60,6 +60,11 @@ public final class PodSerializer {
   }
 
   private JsonObject podStatus() {
+    Optional<String> sysctl = pod.forbiddenSysctl();
+    if (sysctl.isPresent() && !state.isUnschedulable()) {
+      // A kubelet reports nothing about a pod before it has decided whether to admit that pod.
+      return state.isRefused() ? refusal(sysctl.get()) : JsonObject.of("phase", "Pending");
+    }
     return JsonObject.build()
         .put("phase", hasRun() ? "Running" : "Pending")
         .putText("podIP", nonEmpty(state.address()))
@@ -67,6 +72,14 @@ public final class PodSerializer {
         .putUnlessEmpty("conditions", conditions())
         .putUnlessEmpty("initContainerStatuses", initContainers())
         .putUnlessEmpty("containerStatuses", containers())
+        .build();
+  }
+
+  private static JsonObject refusal(String sysctl) {
+    return JsonObject.build()
+        .put("phase", "Failed")
+        .put("reason", PodState.SYSCTL_FORBIDDEN)
+        .put("message", "Pod was rejected: forbidden sysctl: \"" + sysctl + "\" not allowlisted")
         .build();
   }
 

@@ -46,6 +46,9 @@ public record PodState(
   /** The waiting reason of a container whose image cannot be pulled. */
   public static final String PULL_FAILED = "ImagePullBackOff";
 
+  /** The waiting reason of a pod that the kubelet has refused, and whose phase is Failed. */
+  static final String SYSCTL_FORBIDDEN = "SysctlForbidden";
+
   /** A newly created pod. */
   public static final PodState PENDING =
       new PodState(
@@ -132,6 +135,14 @@ public record PodState(
               next.lastTermination = Optional.of(end);
               next.terminations++;
             });
+  }
+
+  PodState refused(Instant now) {
+    return waiting(SYSCTL_FORBIDDEN, now);
+  }
+
+  boolean isRefused() {
+    return waitingReason.equals(SYSCTL_FORBIDDEN);
   }
 
   PodState pullFailed(Instant now) {

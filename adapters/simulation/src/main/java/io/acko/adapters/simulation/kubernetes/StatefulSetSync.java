@@ -47,12 +47,14 @@ final class StatefulSetSync {
     }
   }
 
-  /** Creates missing pods. Returns false if the sync must stop here. */
+  /** Creates missing pods and deletes failed ones. Returns false if the sync must stop here. */
   private boolean fillUp() {
     for (int ordinal = 0; ordinal < desired; ordinal++) {
       Optional<StoredObject> pod = pod(ordinal);
       if (pod.isEmpty()) {
         make(ordinal);
+      } else if (pod.get().pod().isRefused() && !pod.get().terminating()) {
+        delete(pod.get());
       } else if (pod.get().pod().node().isEmpty()) {
         // See createMissingPersistentVolumeClaims in Kubernetes 1.35.
         var _ = maker.createPvcs(set, key(ordinal));

@@ -26,6 +26,12 @@ public final class StoredObject {
   /** The image prefix of a registry from which nothing can be pulled. */
   public static final String EMPTY_REGISTRY = "absent.example/";
 
+  private static final Pattern SAFE_SYSCTL =
+      Pattern.compile(
+          "kernel\\.shm_rmid_forced|net\\.ipv4\\.(ip_local_(port_range|reserved_ports)"
+              + "|ip_unprivileged_port_start|ping_group_range"
+              + "|tcp_(syncookies|fin_timeout|keepalive_\\w+|[rw]mem))");
+
   private static final Pattern EXPORTER_LABEL =
       Pattern.compile("(^|,)(cluster_name|service|build)=");
 
@@ -312,6 +318,16 @@ public final class StoredObject {
             volume ->
                 volume.map("secret").has("secretName", ABSENT)
                     || volume.map("configMap").has("name", ABSENT));
+  }
+
+  /** Returns the first sysctl of the pod that a kubelet with default settings does not allow. */
+  Optional<String> forbiddenSysctl() {
+    return spec()
+        .map("securityContext")
+        .objects("sysctls")
+        .flatMap(sysctl -> sysctl.text("name").stream())
+        .filter(name -> !SAFE_SYSCTL.matcher(name).matches())
+        .findFirst();
   }
 
   /** Returns whether this is a preflight pod, which holds no data and belongs to no StatefulSet. */

@@ -63,7 +63,7 @@ class MistakeTest {
                         .setting(
                             "mistake",
                             "edit",
-                            "plain: spec.aerospikeConfig.network.admin.address = \"absent\"")
+                            "plain: spec.aerospikeConfig.network.service.address = \"192.0.2.1\"")
                         .setting("mistake", "no preflight", "true")
                         .setting("mistake", "lasts", "PT1M")
                         .setting("removal", "planned", "true")));
