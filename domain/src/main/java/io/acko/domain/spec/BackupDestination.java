@@ -4,6 +4,7 @@ import io.acko.domain.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,6 +35,20 @@ public sealed interface BackupDestination {
       Optional<String> credentialsSecretName,
       Optional<String> caSecretName)
       implements BackupDestination {
+    /** Why Google Cloud Storage cannot be used, as a clause. See aws-sdk-go-v2 issue 1816. */
+    public static final String GOOGLE_REJECTS =
+        "Google Cloud Storage rejects the requests of the backup tools with status 403, because they sign the header Accept-Encoding";
+
+    /** Matches the global and the regional endpoints, with or without the name of a bucket. */
+    private static final Pattern GOOGLE =
+        Pattern.compile(
+            "(?i)https?://([^/]*\\.)?storage\\.([^/]*\\.)?googleapis\\.com\\.?([:/].*)?");
+
+    /** Returns whether an endpoint belongs to Google Cloud Storage. */
+    public static boolean isOfGoogle(String endpoint) {
+      return GOOGLE.matcher(endpoint).matches();
+    }
+
     public S3 {
       prefix = normalize(prefix);
     }

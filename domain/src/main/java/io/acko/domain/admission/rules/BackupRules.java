@@ -96,6 +96,21 @@ final class BackupRules {
                           .map(SpecField::missing))
               .alsoForBackups(),
           ValidationRule.error(
+                  "backup-endpoint-of-google",
+                  "spec.destination.s3.endpoint",
+                  "'{}' cannot be used: " + BackupDestination.S3.GOOGLE_REJECTS,
+                  "use another S3 store, Azure or a PVC",
+                  BackupRules::endpointOfGoogle)
+              .forKinds(BACKUP, SCHEDULE),
+          // Validation never stands between a user and a backup that exists.
+          ValidationRule.warning(
+                  "restore-endpoint-of-google",
+                  "spec.**",
+                  "a restore from '{}' is expected to fail: " + BackupDestination.S3.GOOGLE_REJECTS,
+                  "copy the backup to another S3 store, Azure or a PVC, and restore it from there",
+                  BackupRules::endpointOfGoogle)
+              .forKinds(RESTORE, ValidatedResourceKind.CLUSTER),
+          ValidationRule.error(
                   "backup-region-malformed",
                   "spec.destination.s3.region",
                   "'{}' is not a valid region",
@@ -258,6 +273,13 @@ final class BackupRules {
 
   private static Stream<SpecField> stores(ValidationInput input, String type) {
     return locations(input).flatMap(location -> location.at(type).ifPresent());
+  }
+
+  /** A malformed endpoint is left to its own rule, which does not print a password in it. */
+  private static Stream<RuleMatch> endpointOfGoogle(ValidationInput input) {
+    return ifText(ENDPOINT.asMatchPredicate().and(BackupDestination.S3::isOfGoogle))
+        .in(BackupRules::locations, "s3.endpoint")
+        .apply(input);
   }
 
   private static Stream<RuleMatch> nameTooLong(ValidationInput input) {

@@ -30,6 +30,9 @@ final class StoreAdvice {
 
   private static String accessDenied(BackupDestination store) {
     return switch (store) {
+      case BackupDestination.S3 s3
+          when s3.endpoint().filter(BackupDestination.S3::isOfGoogle).isPresent() ->
+          "use another store, and copy your backups there: " + BackupDestination.S3.GOOGLE_REJECTS;
       case BackupDestination.S3 s3 ->
           "correct the credentials %s, or check that they may access the bucket %s at %s"
               .formatted(
