@@ -9,6 +9,7 @@ import io.acko.domain.spec.BackupId;
 import io.acko.domain.status.BackupSummary;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PvcStoreTest extends StoreContract {
 
@@ -102,6 +105,22 @@ class PvcStoreTest extends StoreContract {
         .isEqualTo(new JobResult.Found(backup));
   }
 
+  /** 60 of 100 records are gone. Only those whose time of expiry has passed are no loss. */
+  @ParameterizedTest
+  @CsvSource({"2020-01-01T00:00:00Z, 0", "2070-01-01T00:00:00Z, 1"})
+  void countsWhenTheRecordsExpire(Instant expiry, int warnings) throws Exception {
+    long time = Duration.between(Instant.parse("2010-01-01T00:00:00Z"), expiry).toSeconds();
+    String inAString = "- S text 7 a\n+ t 1\n".repeat(60);
+    runner.variables.put(
+        "LAST_BINS", "+ t 0\n".repeat(40) + ("+ t " + time + "\n").repeat(60) + inAString);
+    backUp("nightly", 1);
+    runner.variables.putAll(Map.of("SCANNED", "40", "READ", "40", "LAST_BINS", ""));
+
+    assertThat(backUp("nightly", 2).warnings())
+        .hasSize(warnings)
+        .allMatch(warning -> warning.contains("40 records of namespace test, and an earlier"));
+  }
+
   @Test
   void backupWhoseBinsCannotBeCheckedIsRetried() throws Exception {
     runner.variables.put("PRINT_ERROR", "timeout");
@@ -142,7 +161,7 @@ class PvcStoreTest extends StoreContract {
         (JobResult.Listed) run(new JobTask.ListBackups("nightly", Optional.empty()));
 
     assertThat(listed.completeCount()).isEqualTo(100);
-    assertThat(listed.complete()).isEqualTo(complete.subList(0, 18));
+    assertThat(listed.complete()).isEqualTo(complete.subList(0, 17));
     var page =
         (JobResult.Described)
             run(new JobTask.Describe(Optional.of(complete.getLast()), Optional.empty()));

@@ -407,7 +407,7 @@ final class SchedulePolicy {
     return "%s. No backup is deleted. To get missing records back, although deleted records can return, run: %s, then take a new backup and read this status again. Only if %s has the right data, confirm that backup. To do so, run: %s"
         .formatted(
             backup.describe(),
-            ScheduleCommands.restore(schedule),
+            ScheduleCommands.restore(schedule, backup.namespaces()),
             ShellWord.of(backup.id().text()),
             ScheduleCommands.confirm(schedule, backup.id().text()));
   }

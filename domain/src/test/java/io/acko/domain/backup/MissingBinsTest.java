@@ -38,7 +38,7 @@ class MissingBinsTest {
 
     assertThat(store.backups()).containsExactly(good, first, second);
     assertThat(store.retain(1).unconfirmed())
-        .contains(new UnconfirmedBackup(second, BackupState.BINS_MISSING));
+        .contains(new UnconfirmedBackup(second, BackupState.BINS_MISSING, List.of()));
     assertThat(store.found()).isEqualTo(good.text());
     assertThat(store.decisions().find(new JobTask.Find(Optional.of(second))))
         .isInstanceOf(JobResult.Found.class);

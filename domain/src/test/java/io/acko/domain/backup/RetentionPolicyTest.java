@@ -187,7 +187,7 @@ class RetentionPolicyTest {
 
   @Test
   void deletesNothingWhileTheNewestIsUnconfirmed() {
-    var newest = new UnconfirmedBackup(days(9).getFirst(), BackupState.NEW_CLUSTER);
+    var newest = new UnconfirmedBackup(days(9).getFirst(), BackupState.NEW_CLUSTER, List.of());
 
     assertThat(
             select(

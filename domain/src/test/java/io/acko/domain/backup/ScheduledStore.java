@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** A store in memory, on which the real decisions of a schedule and its Jobs act. */
@@ -70,6 +71,14 @@ final class ScheduledStore {
     return id;
   }
 
+  /** Backs up namespaces, which a function describes for the time of the backup. */
+  BackupId backUp(Function<Instant, List<BackupData.Namespace>> namespaces) {
+    BackupId id = attempt(CLUSTER, SCHEDULE, Duration.ZERO);
+    var data = new BackupData("8.1.1.1", 0, namespaces.apply(now), "", new TreeMap<>(), List.of());
+    apply(decisions().complete(task(), id, data));
+    return id;
+  }
+
   /** Starts a backup, and leaves it without a manifest. */
   BackupId attempt(ClusterKey cluster, String owner, Duration clockError) {
     BackupId id = new BackupId(BackupId.prefix(tick().plus(clockError), owner) + "-5f0c2a9e");
@@ -98,7 +107,9 @@ final class ScheduledStore {
     return new BackupData(
         "8.1.1.1",
         13,
-        List.of(new BackupData.Namespace("test", records, 1, 3, 2, 9_000_000_000L, missingBins)),
+        List.of(
+            new BackupData.Namespace(
+                "test", records, 1, 3, 2, 9_000_000_000L, missingBins, Optional.empty())),
         "ns=test:indexname=by \"ü\"",
         new TreeMap<>(checksums),
         List.of());

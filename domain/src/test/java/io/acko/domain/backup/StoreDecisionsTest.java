@@ -15,6 +15,7 @@ import io.acko.domain.backup.store.StoreLayout;
 import io.acko.domain.backup.store.StoreOperation;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.status.BackupState;
+import io.acko.domain.status.RecordCounts;
 import io.acko.domain.status.UnconfirmedBackup;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -167,7 +168,12 @@ class StoreDecisionsTest {
     assertThat(store.backups()).isEqualTo(ids);
     assertThat(store.found()).isEqualTo(ids.get(1).text());
     assertThat(store.retain(2).unconfirmed())
-        .contains(new UnconfirmedBackup(ids.getLast(), BackupState.RECORDS_DROPPED));
+        .contains(
+            new UnconfirmedBackup(ids.getLast(), BackupState.RECORDS_DROPPED, counts(240, 1000)));
+  }
+
+  private static List<RecordCounts> counts(long records, long earlier) {
+    return List.of(new RecordCounts("test", records, earlier, earlier - records));
   }
 
   @Test
@@ -221,7 +227,7 @@ class StoreDecisionsTest {
     assertThat(store.found()).isEqualTo(good.text());
     assertThat(store.backups()).hasSize(4);
     assertThat(store.confirm(good).unconfirmed())
-        .contains(new UnconfirmedBackup(ids.getLast(), cause));
+        .contains(new UnconfirmedBackup(ids.getLast(), cause, counts(1000, 1000)));
     assertThat(store.confirm(ids.get(1)).complete())
         .containsExactly(ids.get(0), good, ids.get(1), ids.get(2));
 
@@ -234,7 +240,8 @@ class StoreDecisionsTest {
     List<BackupId> ids = schedule(1, 1000, 500, 400, 300);
 
     assertThat(store.confirm(ids.get(1)).unconfirmed())
-        .contains(new UnconfirmedBackup(ids.getLast(), BackupState.RECORDS_DROPPED));
+        .contains(
+            new UnconfirmedBackup(ids.getLast(), BackupState.RECORDS_DROPPED, counts(300, 500)));
     assertThat(store.found()).isEqualTo(ids.get(2).text());
   }
 
@@ -272,7 +279,8 @@ class StoreDecisionsTest {
             new JobResult.Listed(
                 2,
                 List.of(old, skipped),
-                Optional.of(new UnconfirmedBackup(restored, BackupState.DIVERGED)),
+                Optional.of(
+                    new UnconfirmedBackup(restored, BackupState.DIVERGED, counts(1000, 1000))),
                 List.of()));
     assertThat(store.state(store.backUp(1000))).isEqualTo(BackupState.DIVERGED);
 

@@ -107,7 +107,8 @@ final class BackupSteps {
               written.udfs(),
               files,
               dataBytes.known().orElseThrow(),
-              nilBins.get().count()));
+              nilBins.get().count(),
+              ExpirationFacts.of(facts, name)));
       sizeBytes += report.get().count("bytes-written");
       nilBins.get().warning(name).ifPresent(warnings::add);
     }

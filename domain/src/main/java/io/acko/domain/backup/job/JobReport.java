@@ -12,8 +12,10 @@ import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.status.BackupSummary;
+import io.acko.domain.status.RecordCounts;
 import io.acko.domain.status.UnconfirmedBackup;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -28,7 +30,7 @@ import java.util.Optional;
  */
 public final class JobReport {
   /** The most IDs in {@link JobResult.Listed#complete}. */
-  static final int MAX_LISTED = 18;
+  static final int MAX_LISTED = 17;
 
   /** The most IDs in {@link JobResult.Listed#kept}. */
   static final int MAX_KEPT_LISTED = 5;
@@ -60,6 +62,12 @@ public final class JobReport {
                   .put("completeCount", listed.completeCount())
                   .put("complete", json(listed.complete()))
                   .putText("unconfirmed", listed.unconfirmed().map(UnconfirmedBackup::text))
+                  .putUnlessEmpty(
+                      "counts",
+                      listed.unconfirmed().stream()
+                          .flatMap(one -> one.counts().stream())
+                          .map(JobReport::json)
+                          .toList())
                   .put("kept", json(listed.kept())));
       case JobResult.Described(int count, var rows) ->
           print(
@@ -120,7 +128,7 @@ public final class JobReport {
           new JobResult.Listed(
               report.integer("completeCount").orElseThrow(),
               ids(report.list("complete")),
-              unconfirmed(field(report, "unconfirmed")),
+              unconfirmed(report),
               ids(report.list("kept")));
       case "Described" ->
           new JobResult.Described(
@@ -210,11 +218,33 @@ public final class JobReport {
     return JsonArray.ofTexts(ids.stream().map(BackupId::text).toList());
   }
 
-  private static Optional<UnconfirmedBackup> unconfirmed(String text) {
-    return UnconfirmedBackup.parse(text)
+  private static Optional<UnconfirmedBackup> unconfirmed(JsonObject report) {
+    List<RecordCounts> counts =
+        report.list("counts").items().stream().map(JobReport::counts).toList();
+    return UnconfirmedBackup.parse(field(report, "unconfirmed"), counts)
         .map(
             one ->
-                new UnconfirmedBackup(BackupId.parse(one.id().text()).orElseThrow(), one.state()));
+                new UnconfirmedBackup(
+                    BackupId.parse(one.id().text()).orElseThrow(), one.state(), counts));
+  }
+
+  /** Returns the counts without the names of their fields, for which the message has no room. */
+  private static JsonArray json(RecordCounts counts) {
+    return JsonArray.of(
+        List.of(
+            JsonValue.of(counts.namespace()),
+            JsonValue.of(counts.records()),
+            JsonValue.of(counts.earlierRecords()),
+            JsonValue.of(counts.missing())));
+  }
+
+  private static RecordCounts counts(JsonValue json) {
+    Iterator<String> values = json.asList().texts().iterator();
+    return new RecordCounts(
+        values.next(),
+        Long.parseLong(values.next()),
+        Long.parseLong(values.next()),
+        Long.parseLong(values.next()));
   }
 
   static List<BackupId> ids(JsonArray json) {

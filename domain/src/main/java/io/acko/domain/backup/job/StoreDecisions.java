@@ -97,13 +97,17 @@ public final class StoreDecisions {
               "%s/%s has %d of the %d files that were written"
                   .formatted(url, id, data.checksums().size(), written)));
     }
-    BackupLineage lineage = history(contents).lineageOf(task.origin(), data, task.restore());
+    BackupHistory history = history(contents);
+    BackupLineage lineage = history.lineageOf(task.origin(), data, task.restore());
     BackupManifest manifest =
         new BackupManifest(cluster, data, task.origin(), lineage, source(task));
     List<String> warnings =
         lineage.state().isGood()
             ? List.of()
-            : List.of(warning(new UnconfirmedBackup(id, lineage.state())));
+            : List.of(
+                warning(
+                    new UnconfirmedBackup(
+                        id, lineage.state(), history.countsInDoubt(task.origin(), data))));
     BackupSummary summary = data.summary(id, warnings);
     return new Decision(
         List.of(

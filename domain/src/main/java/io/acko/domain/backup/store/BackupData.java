@@ -41,6 +41,7 @@ public record BackupData(
    * @param dataBytes the storage that one replica of the records used in the cluster
    * @param missingBins how many bins the backup tool could not read. It is 0 in a backup of release
    *     0.1.0, which did not count them
+   * @param expirations when the records were due to expire; empty in a backup of release 0.1.0
    */
   public record Namespace(
       String name,
@@ -49,7 +50,8 @@ public record BackupData(
       long udfs,
       long files,
       long dataBytes,
-      long missingBins) {}
+      long missingBins,
+      Optional<Expirations> expirations) {}
 
   public BackupData {
     namespaces = List.copyOf(namespaces);
@@ -65,6 +67,14 @@ public record BackupData(
         .filter(one -> one.name().equals(namespace))
         .mapToLong(Namespace::records)
         .sum();
+  }
+
+  /** Returns when the records of a namespace were due to expire; empty if that is unknown. */
+  Optional<Expirations> expirations(String namespace) {
+    return namespaces.stream()
+        .filter(one -> one.name().equals(namespace))
+        .flatMap(one -> one.expirations().stream())
+        .findFirst();
   }
 
   /** Returns what a status shows of the backup, without its location. */

@@ -3,13 +3,16 @@ package io.acko.domain.backup.store;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.BackupState;
+import io.acko.domain.status.RecordCounts;
 import io.acko.domain.status.UnconfirmedBackup;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,8 +23,8 @@ import java.util.stream.Stream;
  * <p>A backup of a cluster that has lost its data completes like any other, but it must not replace
  * the older backups. Each new backup is therefore compared with the earlier ones. It is
  * <em>good</em> unless, for example, the cluster was recreated, has reported a data loss, or has
- * far fewer records. The user can <em>confirm</em> a backup that is not good, and so declare that
- * its data is right. {@link BackupState} lists all states.
+ * far fewer records than expiry explains. The user can <em>confirm</em> a backup that is not good,
+ * and so declare that its data is right. {@link BackupState} lists all states.
  *
  * <p>A backup that lacks bins is not good either, and no confirmation changes that. Its lineage
  * still says whether the cluster has lost data, so a later backup with all bins can be good.
@@ -180,7 +183,31 @@ public final class BackupHistory {
     if (past.isEmpty() || past.getLast().state().isGood()) {
       return Optional.empty();
     }
-    return Optional.of(new UnconfirmedBackup(past.getLast().id(), past.getLast().state()));
+    StoredBackup newest = past.getLast();
+    List<RecordCounts> counts =
+        newest
+            .manifest()
+            .filter(_ -> newest.state() != BackupState.BINS_MISSING)
+            .map(one -> countsInDoubt(one.origin(), one.data()))
+            .orElse(List.of());
+    return Optional.of(new UnconfirmedBackup(newest.id(), newest.state(), counts));
+  }
+
+  /**
+   * Returns the counts of the namespaces of which an unconfirmed backup may lack records. These are
+   * the namespaces whose number of records has dropped, each with its largest earlier number. If no
+   * number has dropped, any namespace of the last good backup may lack records.
+   */
+  public List<RecordCounts> countsInDoubt(BackupOrigin origin, BackupData data) {
+    Map<String, RecordCounts> dropped = new TreeMap<>();
+    compare(references(), origin, data)
+        .filter(RecordComparison::hasDropped)
+        .map(RecordComparison::counts)
+        .sorted(Comparator.comparingLong(RecordCounts::earlierRecords))
+        .forEachOrdered(counts -> dropped.put(counts.namespace(), counts));
+    return dropped.isEmpty()
+        ? compare(lastGood().stream().toList(), origin, data).map(RecordComparison::counts).toList()
+        : List.copyOf(dropped.values());
   }
 
   /** Compares a new backup with the backups in the store. */
@@ -347,9 +374,14 @@ public final class BackupHistory {
 
   private static boolean hasDropped(
       List<StoredBackup> references, BackupOrigin origin, BackupData data) {
+    return compare(references, origin, data).anyMatch(RecordComparison::hasDropped);
+  }
+
+  private static Stream<RecordComparison> compare(
+      List<StoredBackup> references, BackupOrigin origin, BackupData data) {
     return references.stream()
         .flatMap(one -> one.manifest().stream())
-        .anyMatch(earlier -> origin.hasDropped(earlier.data(), data));
+        .flatMap(earlier -> origin.compare(earlier.data(), data));
   }
 
   /**

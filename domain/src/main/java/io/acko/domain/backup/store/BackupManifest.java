@@ -3,6 +3,7 @@ package io.acko.domain.backup.store;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonParser;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonValue;
@@ -14,6 +15,8 @@ import io.acko.domain.status.BackupState;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The file {@code manifest.json}, which describes a backup and marks it as complete.
@@ -132,6 +135,17 @@ public record BackupManifest(
         .put(
             "missingBins",
             Optional.of(namespace.missingBins()).filter(count -> count > 0).map(JsonValue::of))
+        .put("expirations", namespace.expirations().map(BackupManifest::json))
+        .build();
+  }
+
+  private static JsonObject json(Expirations expirations) {
+    JsonObjectBuilder groups = JsonObject.build();
+    expirations.bySecondsLeft().forEach((left, count) -> groups.put(left.toString(), count));
+    return JsonObject.build()
+        .put("countedAt", expirations.countedAt().toString())
+        .put("records", expirations.records())
+        .put("bySecondsLeft", groups.build())
         .build();
   }
 
@@ -172,7 +186,18 @@ public record BackupManifest(
         number(entry, "udfs"),
         number(entry, "files"),
         number(entry, "dataBytes"),
-        entry.text("missingBins").map(Long::parseLong).orElse(0L));
+        entry.text("missingBins").map(Long::parseLong).orElse(0L),
+        entry.optionalMap("expirations").map(BackupManifest::expirations));
+  }
+
+  private static Expirations expirations(JsonObject entry) {
+    SortedMap<Long, Long> groups = new TreeMap<>();
+    entry
+        .map("bySecondsLeft")
+        .texts()
+        .forEach((left, count) -> groups.put(Long.parseLong(left), Long.parseLong(count)));
+    return new Expirations(
+        Timestamps.parse(text(entry, "countedAt")).orElseThrow(), number(entry, "records"), groups);
   }
 
   private static BackupId id(String text) {

@@ -3,6 +3,7 @@ package io.acko.domain.backup.store;
 import io.acko.domain.spec.Uid;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What the operator knew of a cluster when its backup started.
@@ -13,7 +14,8 @@ import java.util.List;
  * @param noLossSince the time since which the cluster has reported no loss of records. Each loss
  *     changes this time
  * @param maxDropPercent the largest tolerated drop in a namespace's record count, in percent. With
- *     33, a namespace that had 100 records in an earlier backup must still have at least 67
+ *     33, a namespace that had 100 records in an earlier backup must still have at least 67, unless
+ *     records were due to expire
  * @param caches the namespaces whose number of records may drop without limit, and which may lack
  *     bins
  * @param acceptsMissingBins whether the user accepts a backup that lacks bins
@@ -36,10 +38,10 @@ public record BackupOrigin(
             .anyMatch(one -> one.missingBins() > 0 && !caches.contains(one.name()));
   }
 
-  /** Returns whether a namespace has lost more records than is tolerated. */
-  boolean hasDropped(BackupData earlier, BackupData later) {
+  /** Compares each namespace of an earlier backup, except the caches, with a later backup. */
+  Stream<RecordComparison> compare(BackupData earlier, BackupData later) {
     return earlier.namespaces().stream()
         .filter(one -> !caches.contains(one.name()))
-        .anyMatch(one -> 100 * later.records(one.name()) < (100 - maxDropPercent) * one.records());
+        .map(one -> new RecordComparison(one, later, maxDropPercent));
   }
 }

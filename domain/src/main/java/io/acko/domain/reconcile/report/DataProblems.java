@@ -98,18 +98,22 @@ final class DataProblems {
             namespaces,
             "Records of namespace %s may be lost: %s had stopped without keeping the data"
                 .formatted(namespaces, pods),
-            afterLoss(input.observed()))
+            afterLoss(input.observed(), loss))
         .withSeverity(lasts ? whileItLasts : Problem.Severity.WARNING);
   }
 
   /** The command needs a schedule, which tells it where the backups are. */
-  private static Advice afterLoss(ObservedCluster observed) {
+  private static Advice afterLoss(ObservedCluster observed, PossibleDataLoss loss) {
     Advice general = Reason.RECORDS_MAY_BE_LOST.advice();
     return observed.kubernetes().backups().stream()
         .filter(BackupResource.Schedule.class::isInstance)
         .map(BackupResource.Schedule.class::cast)
         .findFirst()
-        .map(schedule -> Advice.of(general.action(), ScheduleCommands.restore(schedule)))
+        .map(
+            schedule ->
+                Advice.of(
+                    general.action(),
+                    ScheduleCommands.restore(schedule, List.copyOf(loss.namespaces()))))
         .orElse(general);
   }
 

@@ -234,8 +234,9 @@ final class FeatureProblems {
     }
     Advice advice =
         Advice.of(
-                "if records are missing by accident, restore them before you take a new backup",
-                ScheduleCommands.restore(schedule))
+                "if records are missing by accident, restore them before you take a new backup"
+                    + LastResort.ALTHOUGH_DELETES_RETURN,
+                ScheduleCommands.restore(schedule, backup.namespaces()))
             .or(
                 new LastResort(
                     "if the data is right, for example after an intended deletion, confirm the backup",

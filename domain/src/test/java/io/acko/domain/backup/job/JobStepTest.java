@@ -20,6 +20,7 @@ import io.acko.domain.spec.RestoreSpec.ExistingRecords;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.BackupState;
 import io.acko.domain.status.BackupSummary;
+import io.acko.domain.status.RecordCounts;
 import io.acko.domain.status.UnconfirmedBackup;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -164,7 +165,13 @@ class JobStepTest {
         new JobResult.Listed(
             1000,
             Collections.nCopies(JobReport.MAX_LISTED, id),
-            Optional.of(new UnconfirmedBackup(id, BackupState.PREVIOUS_UNREADABLE)),
+            Optional.of(
+                new UnconfirmedBackup(
+                    id,
+                    BackupState.PREVIOUS_UNREADABLE,
+                    names.stream()
+                        .map(name -> new RecordCounts(name, large, large, large))
+                        .toList())),
             Collections.nCopies(JobReport.MAX_KEPT_LISTED, id));
     JobResult described =
         new JobResult.Described(1000, List.of(List.of("r".repeat(JobReport.MAX_ROWS_LENGTH))));

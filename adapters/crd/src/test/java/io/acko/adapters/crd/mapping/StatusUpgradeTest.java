@@ -46,6 +46,8 @@ class StatusUpgradeTest {
            "lastScheduleTime": "2026-01-02T02:00:00Z", "nextScheduleTime": "2026-01-03T02:00:00Z",
            "lastSuccessfulTime": "2026-01-02T02:10:00Z", "retentionAppliedFor": "hash",
            "unconfirmedBackup": "20260102T020000Z-nightly-2-bbbbb LossReported",
+           "unconfirmedNamespaces": [
+             {"name": "test", "records": 7, "earlierRecords": 30, "missingRecords": 20}],
            "keptBackups": ["20251231T020000Z-nightly-0-ccccc"],
            "pendingDeletions": ["20260101T020000Z-nightly-1-aaaaa"]}
           """);

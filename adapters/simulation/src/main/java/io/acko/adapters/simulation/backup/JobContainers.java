@@ -12,6 +12,7 @@ import io.acko.domain.backup.job.JobResult;
 import io.acko.domain.backup.job.JobTask;
 import io.acko.domain.backup.job.StoreDecisions;
 import io.acko.domain.backup.store.BackupData;
+import io.acko.domain.backup.store.Expirations;
 import io.acko.domain.backup.store.StoreContents;
 import io.acko.domain.backup.store.StoreOperation;
 import io.acko.domain.failure.Failure;
@@ -20,6 +21,7 @@ import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.spec.RestoreSpec;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +54,7 @@ final class JobContainers {
 
   // These fields model the scratch volume, in which containers pass results to later containers.
   private final Map<String, Integer> written = new TreeMap<>();
+  private final Map<String, Map<Instant, Long>> expiring = new TreeMap<>();
   private final List<StoreOperation> changes = new ArrayList<>();
   private StoreContents fetched = StoreContents.EMPTY;
   private Optional<BackupData> measured = Optional.empty();
@@ -190,12 +193,17 @@ final class JobContainers {
     }
     for (String namespace : task.namespaces()) {
       SortedMap<String, String> records = store.dataFile(id(), namespace);
+      Map<Instant, Long> byTime = expiring.computeIfAbsent(namespace, _ -> new TreeMap<>());
       for (String key : part(keys, part)) {
         switch (connect(namespace)
             .map(path -> path.read(key))
             .orElse(new DataPath.Read.Unavailable("no node answers"))) {
-          case DataPath.Read.Found(String value, int _) ->
-              records.put(key, value.startsWith(SERIALIZED) ? SimulatedBackupStore.NIL : value);
+          case DataPath.Read.Found(String value, int _) -> {
+            records.put(key, value.startsWith(SERIALIZED) ? SimulatedBackupStore.NIL : value);
+            connect(namespace)
+                .flatMap(path -> path.expiration(key))
+                .ifPresent(time -> byTime.merge(time, 1L, Long::sum));
+          }
           case DataPath.Read.NotFound _ -> {}
           case DataPath.Read.Unavailable(String why) -> {
             fail(FailureReason.JOB_FAILED, why);
@@ -203,6 +211,7 @@ final class JobContainers {
           }
         }
       }
+      store.setExpirations(id(), namespace, Expirations.of(engine.now(), records.size(), byTime));
     }
   }
 

@@ -4,6 +4,7 @@ import io.acko.domain.backup.store.BackupData;
 import io.acko.domain.backup.store.BackupLineage;
 import io.acko.domain.backup.store.BackupManifest;
 import io.acko.domain.backup.store.BackupOrigin;
+import io.acko.domain.backup.store.Expirations;
 import io.acko.domain.backup.store.StoreContents;
 import io.acko.domain.backup.store.StoreLayout;
 import io.acko.domain.backup.store.StoreOperation;
@@ -42,6 +43,9 @@ public final class SimulatedBackupStore {
 
     /** One data file for each namespace, with the values by key. */
     final SortedMap<String, SortedMap<String, String>> records = new TreeMap<>();
+
+    /** When the records of each namespace were due to expire. */
+    final Map<String, Expirations> expirations = new TreeMap<>();
 
     /**
      * Whether a Job has written the manifest and no Job has deleted it. Faults do not change this.
@@ -160,6 +164,10 @@ public final class SimulatedBackupStore {
     return directory(id.text()).records.computeIfAbsent(namespace, _ -> new TreeMap<>());
   }
 
+  void setExpirations(BackupId id, String namespace, Expirations expirations) {
+    directory(id.text()).expirations.put(namespace, expirations);
+  }
+
   /** Returns the counts and checksums of the data files. */
   BackupData measure(BackupId id) {
     List<BackupData.Namespace> namespaces = new ArrayList<>();
@@ -181,7 +189,8 @@ public final class SimulatedBackupStore {
                       /* udfs= */ 0,
                       /* files= */ 1,
                       count * recordBytes,
-                      missingBins));
+                      missingBins,
+                      Optional.ofNullable(directory(id.text()).expirations.get(name))));
               checksums.put(name + "/0.asb", JsonDigest.of(values.toString()));
             });
     return new BackupData(

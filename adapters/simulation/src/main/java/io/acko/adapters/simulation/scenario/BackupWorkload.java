@@ -440,7 +440,7 @@ final class BackupWorkload {
     objects
         .get(SCHEDULE)
         .flatMap(one -> one.body().text("status", "unconfirmedBackup"))
-        .flatMap(UnconfirmedBackup::parse)
+        .flatMap(text -> UnconfirmedBackup.parse(text, List.of()))
         .ifPresent(backup -> confirm(backup.id().text()));
   }
 

@@ -138,6 +138,11 @@ public final class BackupFixture {
         .isInstanceOf(DataPath.Write.Acked.class);
   }
 
+  void write(String key, Duration ttl) {
+    assertThat(connection().write("", key, key, engine.now().toEpochMilli(), ttl))
+        .isInstanceOf(DataPath.Write.Acked.class);
+  }
+
   void deleteRecords() {
     KEYS.forEach(key -> connection().delete("", key));
   }

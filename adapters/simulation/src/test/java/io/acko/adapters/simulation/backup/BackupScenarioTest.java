@@ -498,7 +498,11 @@ class BackupScenarioTest {
     Headline headline = Headline.of(cluster.status());
     String id = headline.shown().getFirst().subject();
     assertThat(headline.state()).isEqualTo(Headline.State.DEGRADED);
-    assertThat(headline.text()).contains("fewer records", "--existing-records Keep");
+    assertThat(headline.text())
+        .contains(
+            "0 records of namespace test, and an earlier backup has 40",
+            "deleted records can return",
+            "--aerospike-namespace test --existing-records Keep");
     assertThat(Headline.lastResorts(cluster.status()).getFirst().text())
         .endsWith("confirm-backup=" + id);
     assertThat(cluster.status().lastBackup().orElseThrow().isUnconfirmed(cluster.status()))
@@ -512,6 +516,20 @@ class BackupScenarioTest {
     assertThat(Headline.of(cluster.status()).state()).isEqualTo(Headline.State.HEALTHY);
     assertThat(cluster.status().lastBackup().orElseThrow().isUnconfirmed(cluster.status()))
         .isFalse();
+  }
+
+  @Test
+  void expiredRecordsAreNoLoss() {
+    BackupFixture fixture = withRecords();
+    BackupFixture.KEYS.subList(0, 30).forEach(key -> fixture.write(key, Duration.ofMinutes(5)));
+    fixture.await(fixture.backup("before"), BackupPhase.COMPLETED);
+    cluster.advance(Duration.ofMinutes(10));
+    ObjectKey after = fixture.backup("after");
+
+    fixture.await(after, BackupPhase.COMPLETED);
+
+    assertThat(fixture.status(after, "backup", "records")).isEqualTo("10");
+    assertThat(fixture.ready(after)).startsWith("BackedUp:").doesNotContain("unconfirmed");
   }
 
   @Test

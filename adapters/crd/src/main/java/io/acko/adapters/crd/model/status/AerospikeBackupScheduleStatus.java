@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.acko.domain.spec.BackupId;
 import io.acko.domain.status.BackupScheduleStatus;
 import io.acko.domain.status.JobAttempts;
+import io.acko.domain.status.RecordCounts;
 import io.acko.domain.status.UnconfirmedBackup;
 import io.fabric8.generator.annotation.Min;
 import java.time.Instant;
@@ -47,10 +48,33 @@ public record AerospikeBackupScheduleStatus(
     @JsonPropertyDescription("ID and state of the newest backup, if a person has to confirm it.")
         Optional<String> unconfirmedBackup,
     @JsonPropertyDescription(
+            "The Aerospike namespaces of which the unconfirmed backup may lack records.")
+        List<CountsEntry> unconfirmedNamespaces,
+    @JsonPropertyDescription(
             "IDs of the backups that retention keeps until you confirm a later backup. Each "
                 + "is the last good backup before a temporary drop in the number of records. Only "
                 + "the newest five are listed.")
         List<String> keptBackups) {
+
+  /** The numbers of records of one Aerospike namespace in two backups. */
+  public record CountsEntry(
+      @JsonPropertyDescription("Name of the namespace.") String name,
+      @JsonPropertyDescription("Number of records in the unconfirmed backup.") @Min(0) long records,
+      @JsonPropertyDescription("Number of records in an earlier backup.") @Min(0)
+          long earlierRecords,
+      @JsonPropertyDescription(
+              "Number of those earlier records that are missing at least, without the records that were due to expire.")
+          @Min(0)
+          long missingRecords) {
+    static CountsEntry of(RecordCounts counts) {
+      return new CountsEntry(
+          counts.namespace(), counts.records(), counts.earlierRecords(), counts.missing());
+    }
+
+    RecordCounts toDomain() {
+      return new RecordCounts(name, records, earlierRecords, missingRecords);
+    }
+  }
 
   /** Converts a domain value. */
   public static AerospikeBackupScheduleStatus of(BackupScheduleStatus status) {
@@ -66,6 +90,10 @@ public record AerospikeBackupScheduleStatus(
         status.retentionAppliedFor(),
         status.pendingDeletions().stream().map(BackupId::text).toList(),
         status.unconfirmed().map(UnconfirmedBackup::text),
+        status.unconfirmed().stream()
+            .flatMap(one -> one.counts().stream())
+            .map(CountsEntry::of)
+            .toList(),
         status.kept().stream().map(BackupId::text).toList());
   }
 
@@ -83,7 +111,10 @@ public record AerospikeBackupScheduleStatus(
         lastSuccessfulTime,
         retentionAppliedFor,
         pendingDeletions.stream().flatMap(id -> BackupId.parse(id).stream()).toList(),
-        unconfirmedBackup.flatMap(UnconfirmedBackup::parse),
+        unconfirmedBackup.flatMap(
+            text ->
+                UnconfirmedBackup.parse(
+                    text, unconfirmedNamespaces.stream().map(CountsEntry::toDomain).toList())),
         keptBackups.stream().flatMap(id -> BackupId.parse(id).stream()).toList());
   }
 }

@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.aerospike.data;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -169,6 +170,15 @@ public final class DataPath {
   /** Reads a record without a set. */
   public Read read(String key) {
     return read("", key);
+  }
+
+  /** Returns when the TTL of a record without a set ends; empty without a record or a TTL. */
+  public Optional<Instant> expiration(String key) {
+    return Optional.ofNullable(asked.partitionTable())
+        .flatMap(table -> latest(partition(table, "", key), key))
+        .map(StoredRecord::expiresAt)
+        .filter(time -> time != StoredRecord.NEVER)
+        .map(Instant::ofEpochMilli);
   }
 
   public Read read(String set, String key) {
