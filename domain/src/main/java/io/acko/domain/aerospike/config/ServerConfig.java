@@ -245,7 +245,10 @@ public final class ServerConfig {
   /** Parses and validates this configuration for the image's server version. */
   public ConfigValidationResult validate(ObjectNames names, ClusterSpec spec) {
     ParameterTable table = table(spec);
-    return ConfigValidationResult.of(effective(names, table), spec.size(), table);
+    EffectiveConfig config = effective(names, table);
+    JsonObject defaulted = NamespaceDefaults.addTo(config.document(), names.defaults());
+    return ConfigValidationResult.of(
+        new EffectiveConfig(defaulted, config.findings()), spec.size(), table);
   }
 
   /** Parses the namespaces as {@link #validate} does, at a fraction of its cost. */
