@@ -40,6 +40,7 @@ import io.acko.domain.policy.rollout.StalePvcPolicy;
 import io.acko.domain.policy.rollout.SurplusPodPolicy;
 import io.acko.domain.policy.runtime.DynamicConfigPolicy;
 import io.acko.domain.policy.runtime.EvictionCutoffPolicy;
+import io.acko.domain.policy.runtime.InheritedSettingsPolicy;
 import io.acko.domain.policy.runtime.MigrationSpeedPolicy;
 import io.acko.domain.policy.runtime.NamespaceDefaultsPolicy;
 import io.acko.domain.policy.runtime.ReplicationFactorPolicy;
@@ -172,6 +173,7 @@ final class ReconcilePipeline {
   private static void protect(PlanBuilder plan) {
     plan.addProtective(MinClusterSizePolicy::servers);
     plan.addProtective(new RestartedServerPolicy());
+    plan.addProtective(new InheritedSettingsPolicy());
     plan.addProtective(new NamespaceDefaultsPolicy());
     plan.addProtective(new CopiedPodPolicy());
     plan.addProtective(new VolumeInitPolicy());

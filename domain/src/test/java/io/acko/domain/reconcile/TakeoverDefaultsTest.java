@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
+import io.acko.domain.aerospike.config.ConfigValidator;
 import io.acko.domain.aerospike.config.ConflictResolution;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.info.AdminCommand;
@@ -91,6 +92,39 @@ class TakeoverDefaultsTest {
   }
 
   @Test
+  void crashedServerGetsTheDynamicSettingsOfTheSpecAgain() {
+    String limit = "service/proto-fd-max";
+    TestCluster dynamic =
+        fromAcko(
+                edited(
+                    Clusters.persistent(3),
+                    "{enableDynamicConfigUpdate: true, aerospikeConfig: {service: {proto-fd-max: 20000}}}"))
+            .reporting(limit, "20000");
+    dynamic.pod("demo-0-2").responses().set(limit, "30000");
+
+    List<WriteStep.RecordSettings> records = recordsOf(dynamic.reconcile());
+
+    assertThat(records)
+        .filteredOn(one -> one.settings().text().contains("service proto-fd-max"))
+        .extracting(WriteStep.RecordSettings::pod)
+        .as("a value that was set by hand is not recorded")
+        .containsExactly("demo-0-0", POD);
+    records.forEach(one -> dynamic.pod(one.pod()).marked(one.configHash(), one.settings()));
+    assertThat(recordsOf(dynamic.reconcile())).isEmpty();
+
+    dynamic.pod(POD).restartContainer();
+    dynamic.pod(POD).responses().set(limit, "15000");
+    assertThat(receivers(dynamic.reconcile(), "proto-fd-max=20000")).containsExactly(POD);
+  }
+
+  private static List<WriteStep.RecordSettings> recordsOf(ReconcileDecision decision) {
+    return decision.plan().steps().stream()
+        .filter(WriteStep.RecordSettings.class::isInstance)
+        .map(WriteStep.RecordSettings.class::cast)
+        .toList();
+  }
+
+  @Test
   void valuesOfTheSpecWin() {
     TestCluster chosen = fromAcko(withPolicy("generation"));
     chosen.withSpec(edited(chosen.spec(), "{aerospikeConfig: {service: {min-cluster-size: 1}}}"));
@@ -134,6 +168,20 @@ class TakeoverDefaultsTest {
 
     assertThat(restarted.status().problem(Reason.CRASH_LOSES_SETTINGS).orElseThrow().message())
         .contains("min-cluster-size in demo-0-1, and conflict-resolution-policy in demo-0-1.");
+  }
+
+  @Test
+  void defaultTtlNeedsAnNsupPeriodOnlyWhereTheOperatorAddsNone() {
+    JsonObject spec = Clusters.persistent(3).document();
+    JsonObject config =
+        NamespaceSections.change(
+            spec.map("aerospikeConfig"), one -> one.with("default-ttl", JsonValue.of("30d")));
+    ClusterSpec withTtl = ClusterSpec.read(spec.with("aerospikeConfig", config));
+
+    assertThat(ConfigValidator.findings(withTtl, new ObjectNames(Clusters.KEY, ACKO)))
+        .anyMatch(finding -> finding.rule().equals("config-ttl-without-nsup"));
+    assertThat(ConfigValidator.findings(withTtl, new ObjectNames(Clusters.KEY)))
+        .noneMatch(finding -> finding.rule().equals("config-ttl-without-nsup"));
   }
 
   @Test

@@ -120,6 +120,21 @@ public final class ExpectedConfig {
         .findFirst();
   }
 
+  /** Returns the values that the file sets, by the section and key of a {@link RunningConfig}. */
+  public Map<String, Map<String, String>> specified() {
+    Map<String, Map<String, String>> specified = new TreeMap<>();
+    bySection.forEach(
+        (section, values) ->
+            values.stream()
+                .filter(value -> !value.isDefault())
+                .forEach(
+                    value ->
+                        specified
+                            .computeIfAbsent(section, _ -> new TreeMap<>())
+                            .put(value.key(), value.text())));
+    return specified;
+  }
+
   /** A pod that may start empty overrides the commit level, unless the file sets it. */
   private static boolean isFromStartScript(Value expected, String actual) {
     return expected.isDefault()

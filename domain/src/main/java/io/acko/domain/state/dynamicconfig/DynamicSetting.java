@@ -14,6 +14,7 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,6 +85,30 @@ public record DynamicSetting(
       settings.merge(setting.get().commandPrefix, setting.get(), DynamicSetting::followedBy);
     }
     return Optional.of(List.copyOf(settings.values()));
+  }
+
+  /** Returns the settings that a configuration sets, except log levels and those of sets. */
+  public static List<DynamicSetting> specifiedIn(ExpectedConfig config) {
+    List<DynamicSetting> settings = new ArrayList<>();
+    config
+        .specified()
+        .forEach(
+            (section, values) -> {
+              // The section of a namespace is namespace/NAME, and that of a set has a third part.
+              String[] path = section.split("/", -1);
+              String prefix =
+                  "set-config:context="
+                      + path[0]
+                      + (path.length > 1 ? ";namespace=" + path[1] : "");
+              if (path.length <= 2) {
+                values.forEach(
+                    (key, value) -> {
+                      String name = key.replace(ENGINE, "").replace(GEO + ".", GEO + "-");
+                      parse(prefix + ";" + name + "=" + value).ifPresent(settings::add);
+                    });
+              }
+            });
+    return settings;
   }
 
   /** Merges two commands for the same log sink. No other commands share a prefix. */
