@@ -208,7 +208,13 @@ final class CopyCounter {
       return Optional.of("a full replica may lack writes");
     }
     List<String> lost = List.copyOf(state.lostNodes().keySet());
+    // A pod that got the namespace through its restart had no replica of it when it left.
+    boolean leftWithoutIt =
+        !stable.replicas().containsKey(namespace)
+            && servers.keySet().containsAll(lost)
+            && RestartHistory.lostAgain(input).isEmpty();
     if (!lost.isEmpty()
+        && !leftWithoutIt
         && input.facts().ofCurrentSpec().records().couldHoldAllCopies(lost, namespace)) {
       return Optional.of("all replicas of some records may have left");
     }
