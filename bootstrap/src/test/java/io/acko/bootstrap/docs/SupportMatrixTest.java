@@ -35,6 +35,7 @@ class SupportMatrixTest {
           "../.github/workflows",
           "../README.md",
           "../domain/src/main/java",
+          "../adapters/aerospike/src/test/java/io/acko/adapters/aerospike/info/ContainerServers.java",
           "../adapters/cli/src/main/java",
           "../adapters/testkit/src/main/java/io/acko/adapters/testkit/controlplane",
           "pom.xml",
