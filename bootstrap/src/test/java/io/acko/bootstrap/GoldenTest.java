@@ -34,6 +34,8 @@ class GoldenTest {
           plan-shrunk        | 7 | plan --no-simulation --from samples/memory-3.yaml -f GIVEN/memory-3-shrunk.yaml
           plan-renamed       | 6 | plan --no-simulation --from samples/memory-3.yaml -f GIVEN/memory-3-renamed.yaml
           plan-hibernated    | 7 | plan --no-simulation --from samples/file-3.yaml -f GIVEN/file-3-hibernated.yaml
+          plan-keep          | 0 | plan --no-simulation --from samples/file-3.yaml -f GIVEN/file-3-keep.yaml
+          plan-pvc-kept      | 7 | plan --no-simulation --from samples/file-3.yaml -f GIVEN/file-3-shrunk.yaml
           plan-json          | 6 | plan -o json --from samples/memory-3.yaml -f GIVEN/memory-3-renamed.yaml
           plan-rejected      | 1 | plan --simulate -f GIVEN/broken.yaml
           explain-size       | 0 | explain spec.size

@@ -46,7 +46,8 @@ class SimulateCommandTest {
         .containsPattern("upgrade +10% +OK +0 records lost")
         .containsPattern("drain +10% +OK +0 records lost")
         .containsPattern("lost machine +10% +OK +0 records lost")
-        .contains("deleted Pod/templated-0-0", "drain evicts", "fails with all its pods");
+        .contains("deleted Pod/templated-0-0", "drain evicts", "fails with all its pods")
+        .doesNotContain("searched");
     assertThat(folder.resolve("report-lost-machine.html")).content().contains("<dd>2 of 3</dd>");
   }
 
@@ -58,7 +59,7 @@ class SimulateCommandTest {
     assertThat(text.replaceAll("\\s+", " "))
         .contains("upgrade 60% WAITS 0 records lost, 0 of 50 deleted records returned")
         .containsPattern("drain 60% LOSES DELETES 0 records lost, [1-9]\\d? of 50 deleted")
-        .contains("DeletedRecordsMayHaveReturned: ");
+        .contains("DeletedRecordsMayHaveReturned: ", "add pods", "onPlannedRestart to Refill");
     assertThat(run(0, "samples/device-3.yaml", "--fill", "0", "--deletes", "50"))
         .doesNotContain("LOSES");
   }

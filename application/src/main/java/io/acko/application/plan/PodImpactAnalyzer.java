@@ -9,8 +9,10 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ConfigUpdate;
+import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.DeletedRecords;
 import io.acko.domain.state.storage.NamespaceStorage;
+import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.status.OperationState;
 import java.util.ArrayList;
@@ -80,10 +82,20 @@ public record PodImpactAnalyzer(
 
   private PodImpact removed(ObservedPod pod) {
     boolean listed = desired.racks().stream().anyMatch(rack -> rack.id() == pod.rack());
-    return new PodImpact(
-        pod.name(),
-        PodImpact.Action.REMOVE,
-        List.of(listed ? "the cluster scales down" : "its rack was removed from the spec"));
+    List<String> why = new ArrayList<>();
+    why.add(listed ? "the cluster scales down" : "its rack was removed from the spec");
+    ClusterPvcs.of(observed).all().stream()
+        .filter(pvc -> pvc.pod().equals(pod.name()))
+        .forEach(pvc -> why.add(fate(pvc)));
+    return new PodImpact(pod.name(), PodImpact.Action.REMOVE, why);
+  }
+
+  private String fate(Pvc pvc) {
+    String name = pvc.object().ref().name();
+    return pvc.isCascadeDeleted(desired)
+        ? "PVC %s is deleted, because cascadeDelete is true".formatted(name)
+        : "PVC %s is kept, and its records become stale. Delete it before this pod is added again"
+            .formatted(name);
   }
 
   private PodImpact of(ObservedPod pod, Rack rack) {

@@ -69,8 +69,11 @@ public final class ProjectedClusterState {
   private static ObservedCluster applied(
       ObservedCluster cluster, Manifest manifest, Optional<Uid> expected) {
     Optional<ObservedObject> existing = cluster.object(manifest.ref());
+    // The operator owns all entries of its ConfigMaps, so an apply removes those that it omits.
     JsonObject body =
-        existing.map(object -> object.body().overlaidBy(manifest.body())).orElse(manifest.body());
+        existing
+            .map(object -> object.body().without("data").overlaidBy(manifest.body()))
+            .orElse(manifest.body());
     TreeMap<ObjectRef, ObservedObject> objects = new TreeMap<>(cluster.objects());
     objects.put(
         manifest.ref(),

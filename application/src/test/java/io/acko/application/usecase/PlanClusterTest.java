@@ -167,6 +167,17 @@ class PlanClusterTest {
   }
 
   @Test
+  void scaleDownNamesThePvcThatIsDeleted() {
+    ObservedCluster observed = TestCluster.stable(Clusters.persistent(4)).withPvcs().observed();
+
+    assertThat(preview(observed, Clusters.persistent(3)).pods().getLast().why())
+        .hasSize(2)
+        .last()
+        .asString()
+        .startsWith("PVC data-demo-0-3 is deleted");
+  }
+
+  @Test
   void silentNodesMakeTheVerdictUnknownOnlyIfTheUsageMatters() {
     ClusterSpec connections =
         dynamic(spec(3, config -> service(config, "proto-fd-max", JsonValue.of(20000))));

@@ -706,7 +706,7 @@ public enum Reason implements ApiEnum {
       "DeletedRecordsMayHaveReturned",
       Category.DELETED_RECORDS,
       "records were deleted or truncated, and a server has since started from files that may still have them; this is reported until you acknowledge it",
-      "repeat the deletes that matter to your application, and then acknowledge this report with the annotation acko.io/acknowledge-deleted-records"),
+      "repeat the deletes that matter to your application, refill the pods with acko restart --refill so that those records cannot return again, and then acknowledge this report with the annotation acko.io/acknowledge-deleted-records"),
   NODES_LOST(
       "NodesLost",
       Category.FEWER_REPLICAS,

@@ -295,7 +295,15 @@ public final class PlanPrinter {
               ? ": the preflight; the change is applied only if this pod starts"
               : "");
     }
-    List<String> paths = SpecDiffPrinter.changedPaths(there.get(), manifest.body());
+    List<String> paths =
+        new ArrayList<>(SpecDiffPrinter.changedPaths(there.get(), manifest.body()));
+    there.get().asMap().map("data").entries().keySet().stream()
+        .filter(key -> !manifest.body().map("data").has(key))
+        .forEach(key -> paths.add("remove data." + key));
+    if (paths.isEmpty()) {
+      // Only the digest differs, which happens when the manifest has lost a field.
+      return "update " + manifest.ref() + ": remove the fields that the spec no longer needs";
+    }
     return "update "
         + manifest.ref()
         + ": "

@@ -72,9 +72,13 @@ final class ManifestRunner {
     }
     writer.text(
         "",
-        "The fill is the used share of each namespace's storage, searched in steps of "
-            + FillSearch.STEP
-            + "%. Check your own with --fill, and see the timelines with --verbose. Times are simulated.");
+        "The fill is the used share of each namespace's storage"
+            + (fillPercent.isPresent()
+                ? ". See"
+                : ", searched in steps of "
+                    + FillSearch.STEP
+                    + "%. Check your own with --fill, and see")
+            + " the timelines with --verbose. Times are simulated.");
     writer.text("", SimulationReport.LIMITS);
     writer.flush();
     return Collections.max(outcomes).exitCode();

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *
  * @param figures what was lost, how long the scenario took, and the longest wait
  * @param notes why the scenario did not pass, and the results of runs with other amounts of data.
- *     The notes omit the advice in the operator's status, because the simulation has not tested
+ *     The notes omit most advice in the operator's status, because the simulation has not tested
  *     whether that advice helps
  */
 public record ScenarioVerdict(Outcome outcome, String figures, List<String> notes) {
@@ -120,7 +120,12 @@ public record ScenarioVerdict(Outcome outcome, String figures, List<String> note
       return explained(Outcome.FAILS, figures, Optional.empty(), run);
     }
     boolean failed = wait.get().reason() == Reason.PERMANENT_ERROR;
-    return explained(failed ? Outcome.FAILS : Outcome.WAITS, figures, wait, run);
+    ScenarioVerdict verdict = explained(failed ? Outcome.FAILS : Outcome.WAITS, figures, wait, run);
+    // This wait asks for a choice, and its message does not say what there is to choose.
+    return wait.get().reason() == Reason.DELETED_RECORDS_WOULD_RETURN
+        ? verdict.withNote(
+            "→ To let the restart go on, " + wait.get().reason().advice().action() + ".")
+        : verdict;
   }
 
   private static Optional<Problem> pendingWait(RunRecording run) {
