@@ -659,6 +659,32 @@ spec:
                 description: "ID and state of the newest backup, if a person has to\
                   \ confirm it."
                 type: "string"
+              unconfirmedNamespaces:
+                description: "The Aerospike namespaces of which the unconfirmed backup\
+                  \ may lack records."
+                items:
+                  properties:
+                    earlierRecords:
+                      description: "Number of records in an earlier backup."
+                      format: "int64"
+                      minimum: 0.0
+                      type: "integer"
+                    missingRecords:
+                      description: "Number of those earlier records that are missing\
+                        \ at least, without the records that were due to expire."
+                      format: "int64"
+                      minimum: 0.0
+                      type: "integer"
+                    name:
+                      description: "Name of the namespace."
+                      type: "string"
+                    records:
+                      description: "Number of records in the unconfirmed backup."
+                      format: "int64"
+                      minimum: 0.0
+                      type: "integer"
+                  type: "object"
+                type: "array"
             type: "object"
         required:
         - "spec"
