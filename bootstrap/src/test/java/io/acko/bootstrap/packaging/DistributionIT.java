@@ -69,14 +69,14 @@ class DistributionIT {
     assertThat(
             succeed(
                 "env",
-                "JAVA_TOOL_OPTIONS=-Xlog:class+load:file=loaded",
+                "_JAVA_OPTIONS=-Xlog:class+load:file=loaded",
                 home.resolve("bin/acko").toString(),
                 "--version"))
         .contains("acko 0.");
     assertThat(work.resolve("loaded"))
         .content()
         .contains("io.acko.bootstrap.Main source: shared objects file")
-        .contains("picocli.CommandLine source: shared objects file");
+        .contains("picocli.CommandLine$Model$CommandSpec source: shared objects file");
   }
 
   @Test

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodList;
+import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.api.model.WatchEvent;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,6 +27,17 @@ class LenientSerializationTest {
   private static String pod(String name, String fields) {
     return "{\"apiVersion\":\"v1\",\"kind\":\"Pod\",%s,\"metadata\":{\"managedFields\":[%s],\"name\":\"%s\"}}"
         .formatted(fields, DEEP, name);
+  }
+
+  /** The client lists again only if it recognizes the status of an expired watch. */
+  @Test
+  void readsTheStatusOfAnExpiredWatch() {
+    String expired =
+        "{\"type\":\"ERROR\",\"object\":{\"apiVersion\":\"v1\",\"kind\":\"Status\",\"code\":410}}";
+
+    assertThat(serialization.unmarshal(expired, WatchEvent.class).getObject())
+        .isInstanceOfSatisfying(
+            Status.class, status -> assertThat(status.getCode()).isEqualTo(410));
   }
 
   @ParameterizedTest(name = "{index}")
