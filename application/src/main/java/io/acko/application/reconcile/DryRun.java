@@ -1,13 +1,16 @@
 package io.acko.application.reconcile;
 
-import io.acko.domain.admission.ImmutableFieldEdits;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.SuccessorPod;
+import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.PlannedStep;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.preflight.Preflight;
+import io.acko.domain.reconcile.report.RejectedFields;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
@@ -29,9 +32,10 @@ final class DryRun {
    * Returns the steps to check. A single object needs no dry run, because its write is atomic. The
    * exception is a preflight pod, which tests a change. It is checked even if it is the only
    * object, because the planner needs to know whether admission refuses it (see {@link
-   * #preflightRejections}).
+   * #preflightRejections}). So is a StatefulSet with a new pod template, because the API server may
+   * accept a template whose pods it rejects (see {@link SuccessorPod#first}).
    */
-  static List<WriteStep.Apply> of(ReconcilePlan plan) {
+  static List<WriteStep.Apply> of(ReconcilePlan plan, ObservedCluster observed) {
     List<WriteStep.Apply> objects =
         plan.planned().stream()
             .filter(one -> !one.isOptional())
@@ -41,19 +45,28 @@ final class DryRun {
             .toList();
     return objects.size() > 1
             || objects.stream().map(WriteStep::target).anyMatch(ObjectNames::isPreflightPod)
+            || objects.stream().anyMatch(step -> changesPodTemplate(step, observed))
         ? objects
         : List.of();
   }
 
-  /** Returns the rejections after {@link ImmutableFieldEdits} has examined each of them. */
+  private static boolean changesPodTemplate(WriteStep.Apply step, ObservedCluster observed) {
+    return !templateHash(step.manifest().body())
+        .equals(observed.object(step.target()).flatMap(object -> templateHash(object.body())));
+  }
+
+  private static Optional<String> templateHash(JsonObject object) {
+    return object.text("spec", "template", "metadata", "annotations", ObjectNames.TEMPLATE_HASH);
+  }
+
+  /** Returns the rejections after {@link RejectedFields} has examined each of them. */
   static List<IoResponse.Rejection> explained(
       ReconcileDecision decision, List<IoResponse.Rejection> rejections) {
     return rejections.stream()
         .map(
             one ->
                 new IoResponse.Rejection(
-                    one.object(),
-                    ImmutableFieldEdits.explain(decision, one.object(), one.failure())))
+                    one.object(), RejectedFields.explain(decision, one.object(), one.failure())))
         .toList();
   }
 

@@ -236,7 +236,7 @@ public final class ReconcileRun {
   }
 
   private List<IoResponse.Rejection> dryRun(ReconcileDecision decision) {
-    List<WriteStep.Apply> objects = DryRun.of(decision.plan());
+    List<WriteStep.Apply> objects = DryRun.of(decision.plan(), decision.observed());
     IoRequest request = new IoRequest.DryRunApply(resource(decision), objects);
     return objects.isEmpty()
         ? List.of()

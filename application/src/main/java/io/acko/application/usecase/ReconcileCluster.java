@@ -21,6 +21,9 @@ import io.acko.application.reconcile.RuntimeConfigReader;
 import io.acko.domain.aerospike.info.AdminCommand;
 import io.acko.domain.aerospike.info.AdminCommandOutcome;
 import io.acko.domain.api.Provisional;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureKind;
+import io.acko.domain.manifest.SuccessorPod;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.PodAdmission;
 import io.acko.domain.observation.SuccessorFacts;
@@ -29,6 +32,7 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
+import io.acko.domain.spec.ObjectKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -143,9 +147,23 @@ public final class ReconcileCluster {
       }
       writer
           .dryRun(owner, step)
+          .or(() -> invalidPod(owner, step))
           .ifPresent(failure -> rejections.add(new IoResponse.Rejection(step.target(), failure)));
     }
     return rejections;
+  }
+
+  /**
+   * Returns why the pods of a StatefulSet are invalid in themselves. Any other refusal of a pod may
+   * end without a change of the spec, so it does not hold up the StatefulSet.
+   */
+  private Optional<Failure> invalidPod(ClusterResource owner, WriteStep.Apply step) {
+    return step.target().kind() == ObjectKind.STATEFUL_SET
+            && writer.dryRunPod(owner.key(), SuccessorPod.first(step.manifest().body()))
+                instanceof PodAdmission.Refused(Failure failure)
+            && failure.kind() == FailureKind.PERMANENT
+        ? Optional.of(failure)
+        : Optional.empty();
   }
 
   /**

@@ -2,6 +2,7 @@ package io.acko.application.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.Clusters;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
@@ -59,6 +60,10 @@ class BestEffortStepsTest {
             new PlannedStep(apply(ObjectKind.CONFIG_MAP), PlannedStep.Role.REQUIRED, List.of()),
             new PlannedStep(
                 apply(ObjectKind.PROMETHEUS_RULE), PlannedStep.Role.MONITORING, List.of()));
-    assertThat(DryRun.of(new ReconcilePlan(steps, List.of(), List.of()))).hasSize(2);
+    assertThat(
+            DryRun.of(
+                new ReconcilePlan(steps, List.of(), List.of()),
+                Clusters.bare(Clusters.resource(Clusters.spec(3)))))
+        .hasSize(2);
   }
 }

@@ -39,7 +39,8 @@ class DryRunTimeoutTest {
     ReconcileCluster useCase = useCase(fresh);
     WriteStep.Apply step =
         DryRun.of(
-                new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT).plan(fresh, now).plan())
+                new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT).plan(fresh, now).plan(),
+                fresh)
             .getFirst();
     List<WriteStep.Apply> many = Collections.nCopies(1000, step);
 

@@ -15,6 +15,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.observation.ServiceState;
 import io.acko.domain.plan.PlannedStep;
@@ -27,6 +28,7 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.ResourceVersion;
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.ClusterStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -168,7 +170,35 @@ class ReconcileRunTest {
     List<WriteStep.Apply> several = ((IoRequest.DryRunApply) asked.get(1)).steps();
     assertThat(several).hasSizeGreaterThan(1);
     PlannedStep single = new PlannedStep(several.getFirst(), PlannedStep.Role.REQUIRED, List.of());
-    assertThat(DryRun.of(new ReconcilePlan(List.of(single), List.of(), List.of()))).isEmpty();
+    assertThat(DryRun.of(new ReconcilePlan(List.of(single), List.of(), List.of()), fresh()))
+        .isEmpty();
+  }
+
+  @Test
+  void checksASingleStatefulSetOnlyIfItsPodTemplateIsNew() {
+    run(fresh(), _ -> new StepOutcome.Done(new ResourceVersion("200")));
+    WriteStep.Apply set =
+        ((IoRequest.DryRunApply) asked.get(1))
+            .steps().stream()
+                .filter(step -> step.target().kind() == ObjectKind.STATEFUL_SET)
+                .findFirst()
+                .orElseThrow();
+    ReconcilePlan plan =
+        new ReconcilePlan(
+            List.of(new PlannedStep(set, PlannedStep.Role.REQUIRED, List.of())),
+            List.of(),
+            List.of());
+    ObservedObject written =
+        new ObservedObject(
+            set.target(),
+            new Uid("set"),
+            new ResourceVersion("200"),
+            Optional.empty(),
+            false,
+            set.manifest().body());
+
+    assertThat(DryRun.of(plan, fresh())).containsExactly(set);
+    assertThat(DryRun.of(plan, TestCluster.stable(3).withObject(written).observed())).isEmpty();
   }
 
   /** The last status write may have been applied, so the cached disruption state may be stale. */

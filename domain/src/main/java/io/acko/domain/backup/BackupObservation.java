@@ -2,9 +2,11 @@ package io.acko.domain.backup;
 
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.Reading;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedJob;
+import io.acko.domain.reconcile.report.RejectedFields;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -65,6 +67,24 @@ public record BackupObservation(
   /** Returns why a write of this type has failed in this reconcile. */
   Optional<Failure> rejectionOf(Class<? extends BackupWrite> type) {
     return rejection.filter(one -> type.isInstance(one.write())).map(Rejection::failure);
+  }
+
+  /** Returns why the Job was not created, with the field of {@code spec.job} that is at fault. */
+  Optional<Failure> jobRejection() {
+    if (!(rejection.orElse(null)
+        instanceof Rejection(BackupWrite.CreateJob(JsonObject job), Failure failure))) {
+      return Optional.empty();
+    }
+    JsonObject spec =
+        switch (resource) {
+          case BackupResource.Backup backup -> JsonObject.of("job", backup.spec().job().document());
+          case BackupResource.Restore restore ->
+              JsonObject.of("job", restore.spec().job().document());
+          case BackupResource.Schedule schedule ->
+              JsonObject.of(
+                  "backup", JsonObject.of("job", schedule.spec().backup().job().document()));
+        };
+    return Optional.of(RejectedFields.withSource(spec, job, failure));
   }
 
   Optional<BackupResource.Backup> backupNamed(String name) {

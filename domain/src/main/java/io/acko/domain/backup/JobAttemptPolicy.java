@@ -240,7 +240,7 @@ final class JobAttemptPolicy {
           new Failure.Rejected(
               FailureReason.JOB_FAILED,
               "Job " + name + " was deleted, or the operator stopped before creating it");
-      return report.apply(failed(observed.rejectionOf(BackupWrite.CreateJob.class).orElse(lost)));
+      return report.apply(failed(observed.jobRejection().orElse(lost)));
     }
     if (!notes().text("generation").equals(Optional.of(String.valueOf(owner.generation())))) {
       return report.apply(

@@ -29,6 +29,16 @@ public record ApiAnswer(
    * @param field a path such as {@code spec.ports[0].port}; empty if no field is concerned
    */
   public record Cause(String type, String field, String message) {
+    /**
+     * Returns whether the error is that a field cannot change. Up to Kubernetes 1.36, a StatefulSet
+     * gets one such error for its whole spec. Later versions name each field; 1.37 quotes the new
+     * value, and 1.38 quotes {@code null}.
+     */
+    boolean isAboutImmutableField() {
+      return message.endsWith(": field is immutable")
+          || message.startsWith("Forbidden: updates to statefulset spec");
+    }
+
     public String text() {
       return field.isEmpty() ? message : field + ": " + message;
     }

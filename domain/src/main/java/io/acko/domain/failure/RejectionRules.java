@@ -26,6 +26,9 @@ public final class RejectionRules {
   private static final int MAX_MESSAGE_LENGTH = 1024;
   private static final int MAX_CAUSES = 5;
 
+  /** The start of the message for an update of immutable fields, whatever the answer's wording. */
+  private static final String IMMUTABLE = "an immutable field cannot be changed: ";
+
   /**
    * The prefixes that the API server puts before the message of the component that rejected the
    * request.
@@ -90,6 +93,7 @@ public final class RejectionRules {
         .map(reason -> failed(reason, answer.message()))
         .or(() -> waiting(answer))
         .or(() -> invalidInItself(request, answer))
+        .or(() -> immutable(answer))
         .orElseGet(() -> byCode(answer));
   }
 
@@ -123,10 +127,10 @@ public final class RejectionRules {
         : FailureReason.UNRECOGNIZED_REJECTION;
   }
 
-  /** Returns whether the API server refused to change an immutable field of a StatefulSet. */
+  /** Returns whether the API server refused to change an immutable field. */
   public static boolean isImmutableFieldError(Failure failure) {
     return failure.reason() == FailureReason.OBJECT_INVALID
-        && failure.message().contains(SentFields.STATEFUL_SET_CHANGED);
+        && failure.message().startsWith(IMMUTABLE);
   }
 
   private static Optional<Rejection> waiting(ApiAnswer answer) {
@@ -165,6 +169,19 @@ public final class RejectionRules {
     List<ApiAnswer.Cause> own = answer.causes().stream().filter(sent::explain).toList();
     return isInvalid(answer) && !own.isEmpty()
         ? Optional.of(failed(FailureReason.REJECTED_BY_API_SERVER, list(own)))
+        : Optional.empty();
+  }
+
+  /** The quoted value is left out, because PVC templates alone can fill the whole message. */
+  private static Optional<Rejection> immutable(ApiAnswer answer) {
+    String fields =
+        answer.causes().stream()
+            .filter(ApiAnswer.Cause::isAboutImmutableField)
+            .map(cause -> cause.field().equals("spec") ? cause.text() : cause.field())
+            .distinct()
+            .collect(Collectors.joining(", "));
+    return isInvalid(answer) && !fields.isEmpty()
+        ? Optional.of(failed(FailureReason.OBJECT_INVALID, IMMUTABLE + fields))
         : Optional.empty();
   }
 

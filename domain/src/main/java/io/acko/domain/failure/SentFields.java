@@ -4,8 +4,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.json.Quantity;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.MatchResult;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -16,12 +15,10 @@ import java.util.stream.Stream;
  *
  * <p>The API server validates an object after LimitRanges, webhooks and admission policies have
  * changed it, and its answer does not say who set a field. If the answer names a field or a value
- * that the operator did not send, something other than the spec may be the cause.
+ * that the operator did not send, something other than the spec may be the cause. {@link
+ * FieldDependencies} has the errors that involve a second field.
  */
 record SentFields(JsonObject body) {
-  /** One step of a path: a field name, or a list index or map key in brackets. */
-  private static final Pattern STEP = Pattern.compile("\\[([^\\]]*)\\]|([^.\\[]+)");
-
   private static final String STRING = "\"((?:[^\"\\\\]|\\\\.)*+)\"";
 
   /** The value in a message such as {@code Invalid value: 70000: must be between 1 and 65535}. */
@@ -59,44 +56,55 @@ record SentFields(JsonObject body) {
       Pattern.compile("(?i)disallowed by cluster policy|feature[- ]?gate");
 
   /**
-   * The error for a change to an immutable field of a StatefulSet. It does not name the field, and
-   * a mutating webhook can be the cause. Only a comparison with the existing StatefulSet can show
-   * that the spec is at fault, see {@code ImmutableFieldEdits}.
+   * The required fields for which the API server reports an invalid zero value, not a missing one.
+   * Any other field may be left out, so its zero value may come from a webhook.
    */
-  static final String STATEFUL_SET_CHANGED = "Forbidden: updates to statefulset spec";
+  private static final Set<String> REQUIRED =
+      Set.of(
+          "key",
+          "maxSkew",
+          "name",
+          "operator",
+          "port",
+          "topologyKey",
+          "weight",
+          "whenUnsatisfiable");
 
   /** Returns whether the fields that were sent are enough to cause this error. */
   boolean explain(ApiAnswer.Cause cause) {
+    // Whether a field may change depends on the existing object, see ImmutableFieldEdits.
     if (ALLOCATED.matcher(cause.field()).lookingAt()
         || DISABLED.matcher(cause.message()).find()
-        || cause.message().startsWith(STATEFUL_SET_CHANGED)) {
+        || cause.isAboutImmutableField()) {
       return false;
     }
-    List<String> path = STEP.matcher(cause.field()).results().map(SentFields::step).toList();
-    if (path.isEmpty()) {
-      return false;
-    }
-    Optional<JsonValue> parent = at(path.subList(0, path.size() - 1));
-    if (parent.isEmpty()) {
-      return false;
-    }
-    Optional<JsonValue> field = child(parent.get(), path.getLast());
-    if (cause.message().equals("Required value")) {
-      return field.flatMap(JsonValue::asText).orElse("").isEmpty();
+    return SentField.find(body, cause.field()).stream()
+        .anyMatch(
+            field ->
+                FieldDependencies.holds(cause, field).orElseGet(() -> isInvalid(field, cause)));
+  }
+
+  private static boolean isInvalid(SentField field, ApiAnswer.Cause cause) {
+    if (cause.type().equals("FieldValueRequired")) {
+      return field.isEmpty() || field.text().equals("0");
     }
     Matcher quoted = QUOTED_VALUE.matcher(cause.message());
-    if (!quoted.lookingAt() || quoted.group(1).equals('"' + path.getLast() + '"')) {
+    if (!quoted.lookingAt() || quoted.group(1).equals('"' + field.name() + '"')) {
       // The error is about the field as a whole, or about its name.
-      return field.isPresent();
+      return field.value().isPresent();
     }
-    return hasValue(parent.get(), field, quoted.group(1)) && hasLimit(parent.get(), cause);
+    if (Set.of("\"\"", "0").contains(quoted.group(1)) && field.value().isEmpty()) {
+      return REQUIRED.contains(field.name());
+    }
+    return hasValue(field, quoted.group(1)) && hasLimit(field.owner(), cause);
   }
 
   /**
    * Returns whether the operator sent the value that an error quotes. Sibling fields are searched
    * too, because some errors name one field but quote the value of a sibling.
    */
-  private static boolean hasValue(JsonValue parent, Optional<JsonValue> field, String value) {
+  private static boolean hasValue(SentField field, String value) {
+    List<String> own = field.value().stream().flatMap(SentFields::texts).toList();
     List<String> quoted =
         SCALAR
             .matcher(value)
@@ -106,13 +114,10 @@ record SentFields(JsonObject body) {
             .filter(text -> !text.isEmpty())
             .toList();
     if (quoted.isEmpty()) {
-      return field.filter(sent -> sent.asText().orElse("").isEmpty()).isPresent();
+      return field.value().isPresent() && (field.isEmpty() || own.contains(""));
     }
     List<String> sent =
-        Stream.concat(
-                field.stream().flatMap(SentFields::texts),
-                parent.asMap().entries().values().stream().flatMap(one -> one.asText().stream()))
-            .toList();
+        Stream.concat(own.stream(), field.owner().texts().values().stream()).toList();
     return quoted.stream().allMatch(text -> sent.stream().anyMatch(one -> same(one, text)));
   }
 
@@ -120,31 +125,13 @@ record SentFields(JsonObject body) {
    * If the error compares a resource request with a limit, returns whether the operator sent that
    * limit. The limit may instead be the default of a LimitRange.
    */
-  private static boolean hasLimit(JsonValue resources, ApiAnswer.Cause cause) {
+  private static boolean hasLimit(JsonObject resources, ApiAnswer.Cause cause) {
     Matcher limit = COMPARED_LIMIT.matcher(cause.message());
     return !limit.find()
         || resources
-            .asMap()
             .text("limits", limit.group(1))
             .filter(sent -> same(sent, limit.group(2)))
             .isPresent();
-  }
-
-  private Optional<JsonValue> at(List<String> path) {
-    Optional<JsonValue> value = Optional.of(body);
-    for (String step : path) {
-      value = value.flatMap(parent -> child(parent, step));
-    }
-    return value;
-  }
-
-  private static Optional<JsonValue> child(JsonValue parent, String step) {
-    if (parent instanceof JsonObject object) {
-      // The paths of a pod template's labels and annotations leave out "metadata".
-      return object.get(step).or(() -> object.at("metadata", step));
-    }
-    List<JsonValue> items = parent.asList().items();
-    return JsonValue.of(step).asInteger().filter(i -> i >= 0 && i < items.size()).map(items::get);
   }
 
   /** Returns all keys and values, because the key of a label can be invalid too. */
@@ -155,10 +142,6 @@ record SentFields(JsonObject body) {
             value.asMap().entries().values().stream().flatMap(SentFields::texts),
             value.asList().items().stream().flatMap(SentFields::texts))
         .flatMap(texts -> texts);
-  }
-
-  private static String step(MatchResult step) {
-    return step.group(1) == null ? step.group() : step.group(1);
   }
 
   private static String unescaped(String text) {

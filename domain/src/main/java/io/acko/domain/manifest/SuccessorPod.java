@@ -2,6 +2,7 @@ package io.acko.domain.manifest;
 
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -34,13 +35,29 @@ public final class SuccessorPod {
         JsonObject.build()
             .put("hostname", pod)
             .putText("subdomain", spec.text("serviceName"))
-            .put("volumes", volumes(set, pod, template.map("spec")))
+            .put("volumes", volumes(set.object().body(), pod))
             .build();
     return JsonObject.build()
         .put("apiVersion", "v1")
         .put("kind", "Pod")
         .put("metadata", template.map("metadata").overlaidBy(identity))
         .put("spec", template.map("spec").overlaidBy(additions))
+        .build();
+  }
+
+  /**
+   * Returns the first pod of a StatefulSet that may not exist yet, so that a dry run can validate
+   * the pod template. Up to Kubernetes 1.33, the API server does not validate the pod spec of a
+   * StatefulSet. Later versions still check some fields only in a pod.
+   */
+  public static JsonObject first(JsonObject statefulSet) {
+    JsonObject template = statefulSet.map("spec").map("template");
+    String name = statefulSet.text("metadata", "name").orElseThrow() + "-0";
+    return JsonObject.build()
+        .put("apiVersion", "v1")
+        .put("kind", "Pod")
+        .put("metadata", template.map("metadata").with("name", JsonValue.of(name)))
+        .put("spec", template.map("spec").with("volumes", volumes(statefulSet, name)))
         .build();
   }
 
@@ -91,15 +108,18 @@ public final class SuccessorPod {
         .build();
   }
 
-  private static JsonArray volumes(RackStatefulSet set, String pod, JsonObject podSpec) {
+  private static JsonArray volumes(JsonObject statefulSet, String pod) {
     Stream<JsonObject> claims =
-        set.pvcTemplateNames()
+        statefulSet
+            .objects("spec", "volumeClaimTemplates")
+            .flatMap(template -> template.text("metadata", "name").stream())
             .map(
                 volume ->
                     JsonObject.of("name", volume)
                         .with(
                             "persistentVolumeClaim",
                             JsonObject.of("claimName", ObjectNames.pvc(volume, pod).name())));
-    return JsonArray.of(Stream.concat(claims, podSpec.objects("volumes")).toList());
+    Stream<JsonObject> others = statefulSet.objects("spec", "template", "spec", "volumes");
+    return JsonArray.of(Stream.concat(claims, others).toList());
   }
 }

@@ -1,6 +1,5 @@
 package io.acko.domain.reconcile;
 
-import io.acko.domain.admission.ImmutableFieldEdits;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureKind;
 import io.acko.domain.plan.PlannedStep;
@@ -8,6 +7,7 @@ import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcilePlan;
 import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.reconcile.report.RejectedFields;
 import io.acko.domain.spec.ObjectNames;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,13 +28,13 @@ final class StepOutcomes {
         .min(Comparator.comparing(failure -> failure.kind() != FailureKind.PERMANENT));
   }
 
-  /** Returns the outcomes after {@link ImmutableFieldEdits} has examined each failure. */
+  /** Returns the outcomes after {@link RejectedFields} has examined each failure. */
   static List<StepOutcome> explained(ReconcileDecision decision, List<StepOutcome> outcomes) {
     List<WriteStep> steps = decision.plan().inRunOrder(outcomes);
     List<StepOutcome> explained = new ArrayList<>(outcomes);
     for (int i = 0; i < Math.min(steps.size(), outcomes.size()); i++) {
       if (outcomes.get(i) instanceof StepOutcome.Failed(Failure failure)) {
-        Failure cause = ImmutableFieldEdits.explain(decision, steps.get(i).target(), failure);
+        Failure cause = RejectedFields.explain(decision, steps.get(i).target(), failure);
         explained.set(i, new StepOutcome.Failed(cause));
       }
     }

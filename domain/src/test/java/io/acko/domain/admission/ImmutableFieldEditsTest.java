@@ -31,7 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ImmutableFieldEditsTest {
   private static final Failure REFUSED =
       new Failure.Rejected(
-          FailureReason.OBJECT_INVALID, "spec: Forbidden: updates to statefulset spec for fields");
+          FailureReason.OBJECT_INVALID,
+          "an immutable field cannot be changed: spec.podManagementPolicy");
   private static final ObjectRef SET = new ObjectNames(Clusters.KEY).statefulSet(0);
   private static final ClusterSpec ORIGINAL =
       withVolumes(volume("a", "size: 1Gi"), volume("b", "size: 1Gi"));

@@ -104,16 +104,38 @@ class RejectionRulesTest {
     assertThat(RejectionRules.classifyQuoted(message)).isEqualTo(reason);
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "OBJECT_INVALID, spec: Forbidden: updates to statefulset spec for fields, true",
-    "WEBHOOK_DENIED, spec: Forbidden: updates to statefulset spec for fields, false",
-    "OBJECT_INVALID, spec.replicas: Invalid value, false"
-  })
-  void recognizesTheErrorForAnImmutableField(
-      FailureReason reason, String message, boolean expected) {
-    assertThat(RejectionRules.isImmutableFieldError(new Failure.Rejected(reason, message)))
-        .isEqualTo(expected);
+  /** The wordings are those of Kubernetes' {@code ValidateStatefulSetUpdate} in each version. */
+  @ParameterizedTest(name = "{0}: {1}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1.36 | spec                      | Forbidden: updates to statefulset spec for fields other than
+          1.37 | spec.podManagementPolicy  | Invalid value: "Parallel": field is immutable
+          1.37 | spec.volumeClaimTemplates | Invalid value: [{"name":"LONG"}]: field is immutable
+          1.38 | spec.podManagementPolicy  | Invalid value: null: field is immutable
+          1.38 | spec.volumeClaimTemplates | Invalid value: null: field is immutable
+          """)
+  void anImmutableFieldIsRecognizedButDoesNotProveThatTheSpecIsAtFault(
+      String version, String field, String text) {
+    JsonObject body = Doc.of("{spec: {podManagementPolicy: Parallel, volumeClaimTemplates: []}}");
+    ApiRequest request = new ApiRequest(ApiRequest.Verb.WRITE, "StatefulSet", body);
+    ApiAnswer.Cause cause =
+        new ApiAnswer.Cause("FieldValueInvalid", field, text.replace("LONG", "x".repeat(2000)));
+
+    Failure failure = failure(request, answer(422, "Invalid", cause.text(), cause));
+    Failure denial =
+        failure(
+            request, answer(422, "Invalid", "admission webhook \"a\" denied the request", cause));
+
+    assertThat(failure.kind()).isEqualTo(FailureKind.TRANSIENT);
+    assertThat(failure.message()).contains(field);
+    assertThat(RejectionRules.isImmutableFieldError(failure)).isTrue();
+    assertThat(RejectionRules.isImmutableFieldError(denial)).isFalse();
+    assertThat(
+            RejectionRules.isImmutableFieldError(
+                failure(request, answer(422, "Invalid", "is invalid", FOREIGN_FIELD))))
+        .isFalse();
   }
 
   /** The validity of a PVC also depends on its volume, and that of a custom resource on its CRD. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
 import io.acko.domain.json.JsonValue;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -47,13 +48,13 @@ class SentFieldsTest {
           a whole object               | spec.selector                               | Invalid value: {"Key":"zone","Values":["west"],"Op":""}: bad
           the name of the field        | spec.containers[0].livenessProbe            | Invalid value: "livenessProbe": not allowed
           an object without a handler  | spec.containers[0].livenessProbe            | Required value: must specify a handler type
-          an object that is not quoted | spec.containers[0].env[0].valueFrom         | Invalid value: "": may not be specified
+          an object that is not quoted | spec.containers[0].env[0].valueFrom         | Invalid value: "": may not be specified when `value` is not empty
           a missing field              | spec.containers[1].image                    | Required value
           an empty field               | spec.containers[0].workingDir               | Required value
           normalized quantities        | spec.containers[0].resources.requests       | Invalid value: "2": must be less than or equal to cpu limit of 1
           """)
   void theSentFieldsExplain(String name, String field, String message) {
-    assertThat(sent.explain(new ApiAnswer.Cause("FieldValueInvalid", field, message))).isTrue();
+    assertThat(sent.explain(cause(field, message))).isTrue();
   }
 
   @ParameterizedTest(name = "{0}")
@@ -67,7 +68,7 @@ class SentFieldsTest {
           a partly changed object    | spec.selector                                 | Invalid value: {"Key":"zone","Values":["east"]}: bad
           an added label             | metadata.labels                               | Invalid value: "c d": not a label
           an added field             | spec.containers[1].livenessProbe              | Required value: must specify a handler type
-          an added object            | spec.containers[1].env                        | Invalid value: "": may not be specified
+          an added object            | spec.containers[1].env                        | Invalid value: "": may not be specified when `value` is not empty
           an injected container      | spec.containers[2].image                      | Required value
           a negative index           | spec.containers[-1].image                     | Required value
           a removed value            | spec.containers[0].image                      | Required value
@@ -82,6 +83,55 @@ class SentFieldsTest {
           an unnamed immutable field | spec                                          | Forbidden: updates to statefulset spec for fields other than
           """)
   void somethingElseMayHaveCaused(String name, String field, String message) {
-    assertThat(sent.explain(new ApiAnswer.Cause("FieldValueInvalid", field, message))).isFalse();
+    assertThat(sent.explain(cause(field, message))).isFalse();
+  }
+
+  /**
+   * A row has a pod spec that causes the error, and one that needs a webhook's change to cause it.
+   */
+  @ParameterizedTest(name = "{0}: {1}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          tolerations[0].operator | Invalid value: "": operator must be Exists when `key` is empty | tolerations: [{effect: NoSchedule}] | tolerations: [{key: a}]
+          terms[0].values | Required value: must be specified when `operator` is 'In' or 'NotIn' | terms: [{operator: In}] | terms: [{operator: Exists}]
+          terms[0].topologyKey | Required value: can not be empty | terms: [{}] | terms: [{topologyKey: a}]
+          terms[0].maxSkew | Invalid value: 0: must be greater than zero | terms: [{}] | terms: [{maxSkew: 1}]
+          terms[0].minDomains | Invalid value: 0: must be greater than zero | terms: [{minDomains: 0}] | terms: [{}]
+          terms[0].whenUnsatisfiable | Unsupported value: "": supported values: "a" | terms: [{}] | terms: [{whenUnsatisfiable: a}]
+          containers[0].volumeMounts.subPath | Invalid value: "/a": must be a relative path | containers: [{volumeMounts: [{}, {subPath: /a}]}] | containers: [{volumeMounts: [{subPath: a}]}]
+          containers[0].volumeMounts[0].name | Not found: "a" | containers: [{volumeMounts: [{name: a}]}] | volumes: [{name: a}], containers: [{volumeMounts: [{name: a}]}]
+          seccompProfile.localhostProfile | Invalid value: core.SeccompProfile{Type:"Unconfined", LocalhostProfile:(*string)(0xc000)}: can only be set when seccomp type is Localhost | seccompProfile: {type: Unconfined, localhostProfile: a} | seccompProfile: {type: Localhost, localhostProfile: a}
+          """)
+  void theSameErrorIsExplainedOnlyByAnObjectThatCausesIt(
+      String field, String message, String invalid, String valid) {
+    ApiAnswer.Cause cause = cause("spec." + field, message);
+
+    assertThat(new SentFields(Doc.of("{spec: {" + invalid + "}}")).explain(cause)).isTrue();
+    assertThat(new SentFields(Doc.of("{spec: {" + valid + "}}")).explain(cause)).isFalse();
+  }
+
+  @Test
+  void thePvcTemplatesOfAStatefulSetComeBeforeItsVolumes() {
+    SentFields set =
+        new SentFields(
+            Doc.of(
+                "{spec: {volumeClaimTemplates: [{metadata: {name: a}}], template: {spec: {volumes: [{secret: {}}]}}}}"));
+
+    assertThat(
+            set.explain(cause("spec.template.spec.volumes[1].secret.secretName", "Required value")))
+        .isTrue();
+  }
+
+  private static ApiAnswer.Cause cause(String field, String message) {
+    String type =
+        switch (message.split(":", -1)[0]) {
+          case "Required value" -> "FieldValueRequired";
+          case "Not found" -> "FieldValueNotFound";
+          case "Duplicate value" -> "FieldValueDuplicate";
+          default -> "FieldValueInvalid";
+        };
+    return new ApiAnswer.Cause(type, field, message);
   }
 }

@@ -160,7 +160,7 @@ final class BackupRules {
                   "backup-job-image-malformed",
                   "spec.job.*",
                   "'{}' is not a valid image reference",
-                  "use the form repository:tag, or remove the field",
+                  "use [registry/]name:tag with a name in lower case, or remove the field",
                   ifText(KubernetesNameFormat.IMAGE::rejects)
                       .in(BackupRules::jobs, "absctlImage", "rcloneImage"))
               .alsoForBackups(),

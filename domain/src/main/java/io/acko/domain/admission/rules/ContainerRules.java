@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Validates the sidecars and init containers that the user adds to the pods. */
+/**
+ * Validates the sidecars and init containers that the user adds to the pods, and the same fields of
+ * the exporter.
+ */
 final class ContainerRules {
   private static final String CONTAINER = "spec.podSpec.*[*]";
   private static final Set<String> RESERVED =
@@ -49,9 +52,32 @@ final class ContainerRules {
               CONTAINER + ".image",
               "is not set",
               "set the container image",
-              ifMissing().in(ContainerRules::containers, "image")));
+              ifMissing().in(ContainerRules::containers, "image")),
+          ValidationRule.errorUnlessRunning(
+              "container-image-malformed",
+              "spec.**",
+              "'{}' is not a valid image reference",
+              "use [registry/]name:tag with a name in lower case",
+              ifText(KubernetesNameFormat.IMAGE::rejects)
+                  .in(ContainerRules::withExporter, "image", "exporterImage")),
+          // A pod may repeat a variable, but server-side apply rejects such a list.
+          ValidationRule.error(
+              "container-variable-repeated",
+              "spec.**.env[*].name",
+              "'{}' is set more than once in this container",
+              "keep only its last entry, which is the one that takes effect",
+              input ->
+                  withExporter(input)
+                      .flatMap(one -> DuplicateFinder.ofTexts(one.select("env[*]"), "name"))
+                      .map(SpecField::invalid)));
 
   private ContainerRules() {}
+
+  private static Stream<SpecField> withExporter(ValidationInput input) {
+    Stream<SpecField> exporter =
+        input.spec().select("monitoring").filter(one -> one.at("enabled").isTrue());
+    return Stream.concat(containers(input), exporter);
+  }
 
   private static Stream<SpecField> containers(ValidationInput input) {
     return input.spec().select("podSpec.sidecars[*]", "podSpec.initContainers[*]");

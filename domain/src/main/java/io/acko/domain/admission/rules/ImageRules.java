@@ -30,7 +30,7 @@ final class ImageRules {
                   "image-malformed",
                   IMAGE,
                   "'{}' is not a valid image reference",
-                  "use [registry/]name:tag, such as docker.io/library/aerospike:ce-8.1.2.5",
+                  "use [registry/]name:tag with a name in lower case, such as docker.io/library/aerospike:ce-8.1.2.5",
                   ifText(KubernetesNameFormat.IMAGE::rejects)
                       .in(ValidationInput::specAndOverrides, "image"))
               .forClustersAndTemplates(),

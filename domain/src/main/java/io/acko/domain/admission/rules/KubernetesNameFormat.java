@@ -33,9 +33,13 @@ public enum KubernetesNameFormat {
       "(((25[0-5]|2[0-4]\\d|1?\\d?\\d)\\.){3}(25[0-5]|2[0-4]\\d|1?\\d?\\d)/(3[0-2]|[12]?\\d))"
           + "|([0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*/(12[0-8]|1[01]\\d|[1-9]?\\d))",
       49),
-  /** An image reference, with optional tag and digest. */
+  /**
+   * An image reference, with optional registry, tag and digest. Only the registry and the tag may
+   * have capital letters; a kubelet cannot parse any other name.
+   */
   IMAGE(
-      "[A-Za-z0-9][-A-Za-z0-9_./:\\[\\]]*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?"
+      "(([A-Za-z0-9][-A-Za-z0-9.]*|\\[[0-9A-Fa-f:]+])(:[0-9]+)?/)?"
+          + "[a-z0-9]++(([./]|__?|-++)[a-z0-9]++)*+(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?"
           + "(@[A-Za-z0-9_+.-]+:[0-9a-fA-F]{32,})?",
       1024);
 

@@ -9,6 +9,7 @@ import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.FieldPath;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.TemplateResolver;
 import io.acko.domain.reconcile.report.ErrorWords.Mention;
@@ -29,8 +30,9 @@ import java.util.stream.Stream;
  * finds a field decides:
  *
  * <ol>
+ *   <li>{@link RejectedFields} has traced the API server's error to a field.
  *   <li>The error clearly refers to a field that differs from the applied spec. In a new cluster,
- *       every field differs. Only this result is stated as a fact, and only if it is one field.
+ *       every field differs. Only these two results are stated as a fact, and only for one field.
  *   <li>The error names a field that has not changed, or fields have changed.
  *   <li>Validation has warned about a field.
  * </ol>
@@ -101,7 +103,10 @@ public final class RejectedSpec {
 
   private Failure explain() {
     List<SpecField> fields = isOfServer() ? serverSettings() : specFields();
-    List<SpecField> named = clearlyMentioned(fields);
+    List<SpecField> named =
+        RejectedFields.source(failure)
+            .map(path -> traced(path, fields))
+            .orElseGet(() -> clearlyMentioned(fields));
     List<SpecField> suspects = named.isEmpty() ? guesses(fields) : named;
     String rejecter = isOfServer() ? "the server" : "the API server";
     if (suspects.isEmpty()) {
@@ -185,6 +190,28 @@ public final class RejectedSpec {
         "spec."::concat);
   }
 
+  /** An error about a map or a structure may quote the entry that is at fault. */
+  private List<SpecField> traced(String path, List<SpecField> fields) {
+    List<SpecField> inside =
+        select(
+            fields,
+            field ->
+                field.path().equals(path)
+                    || field.path().startsWith(path + ".")
+                    || field.path().startsWith(path + "["));
+    List<SpecField> quoted =
+        select(
+            inside,
+            field -> field.path().equals(path) || error.mentionOf(field) == Mention.NAME_AND_VALUE);
+    if (quoted.size() == 1) {
+      return quoted;
+    }
+    // The field is missing or is a structure, so there is no value to go back to.
+    Optional<JsonValue> value =
+        FieldPath.parse(path).in(JsonObject.of("spec", resource.spec().document()));
+    return List.of(new SpecField(path, "", "", value, value, Optional.empty()));
+  }
+
   private List<SpecField> clearlyMentioned(List<SpecField> fields) {
     List<SpecField> found =
         select(
@@ -236,7 +263,8 @@ public final class RejectedSpec {
   }
 
   private String state(SpecField field) {
-    String other = field.applied().isPresent() ? " has a new value" : " is set";
+    String other =
+        field.applied().isPresent() && field.isChanged() ? " has a new value" : " is set";
     return label(field)
         + field
             .value()
@@ -250,14 +278,14 @@ public final class RejectedSpec {
   private String fix(SpecField field) {
     return undo(field, "it")
         .or(() -> warning(field).map(ValidationFinding::fix))
-        .orElse("correct or remove it");
+        .orElse(field.value().isEmpty() ? "set it" : "correct or remove it");
   }
 
   private String action(SpecField field) {
     String label = label(field);
     return undo(field, label)
         .or(() -> warning(field).map(warning -> correct(label, warning)))
-        .orElse("correct or remove " + label);
+        .orElse((field.value().isEmpty() ? "set " : "correct or remove ") + label);
   }
 
   /** Returns the edit that restores the applied spec, which is known to work. */

@@ -43,18 +43,19 @@ final class PodValidation {
 
   private static Stream<Rejected> container(
       WriteRequest request, String path, JsonObject container) {
+    List<String> mounts =
+        container.objects("volumeMounts").map(mount -> mount.text("name").orElse("")).toList();
     return Stream.concat(
         cpuAboveLimit(container.map("resources"))
             .map(why -> Rejected.invalid(path + ".resources.requests", why))
             .stream(),
-        container
-            .objects("volumeMounts")
-            .flatMap(mount -> mount.text("name").stream())
+        mounts.stream()
             .filter(name -> request.spec().objects("volumes").noneMatch(v -> v.has("name", name)))
             .map(
                 name ->
                     Rejected.invalid(
-                        path + ".volumeMounts[0].name", "Not found: \"" + name + "\"")));
+                        path + ".volumeMounts[" + mounts.indexOf(name) + "].name",
+                        "Not found: \"" + name + "\"")));
   }
 
   private static Optional<String> cpuAboveLimit(JsonObject resources) {

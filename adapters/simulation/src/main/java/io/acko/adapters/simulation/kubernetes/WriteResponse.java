@@ -36,7 +36,8 @@ public sealed interface WriteResponse {
      * A validation error, such as {@code invalid("spec.ports[0].port", "Invalid value: 70000")}.
      */
     public static Rejected invalid(String field, String message) {
-      ApiAnswer.Cause cause = new ApiAnswer.Cause("FieldValueInvalid", field, message);
+      String type = message.startsWith("Not found") ? "FieldValueNotFound" : "FieldValueInvalid";
+      ApiAnswer.Cause cause = new ApiAnswer.Cause(type, field, message);
       return new Rejected(422, "Invalid", List.of(cause), cause.text(), Optional.empty());
     }
 
