@@ -7,6 +7,7 @@ import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedJob;
 import io.acko.domain.reconcile.report.RejectedFields;
+import io.acko.domain.spec.BackupJobSettings;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -75,15 +76,13 @@ public record BackupObservation(
         instanceof Rejection(BackupWrite.CreateJob(JsonObject job), Failure failure))) {
       return Optional.empty();
     }
-    JsonObject spec =
+    BackupJobSettings settings =
         switch (resource) {
-          case BackupResource.Backup backup -> JsonObject.of("job", backup.spec().job().document());
-          case BackupResource.Restore restore ->
-              JsonObject.of("job", restore.spec().job().document());
-          case BackupResource.Schedule schedule ->
-              JsonObject.of(
-                  "backup", JsonObject.of("job", schedule.spec().backup().job().document()));
+          case BackupResource.Backup backup -> backup.spec().job();
+          case BackupResource.Restore restore -> restore.spec().job();
+          case BackupResource.Schedule schedule -> schedule.spec().backup().job();
         };
+    JsonObject spec = JsonObject.of("job", settings.document());
     return Optional.of(RejectedFields.withSource(spec, job, failure));
   }
 

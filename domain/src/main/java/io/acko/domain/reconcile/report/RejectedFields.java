@@ -65,6 +65,7 @@ public final class RejectedFields {
             path -> bodies.stream().flatMap(body -> SentField.find(body, path.group(1)).stream()))
         .flatMap(field -> sourceOf(field, places).stream())
         .findFirst()
+        .or(() -> mentioned(failure.message(), places))
         .<Failure>map(
             path ->
                 new Failure.Rejected(failure.reason(), failure.message() + " (from " + path + ")"))
@@ -94,6 +95,21 @@ public final class RejectedFields {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * An error about a whole pod or security context names the field only in its last words, as in
+   * {@code ... if pod contains any hostProcess containers}. A name without a capital letter could
+   * be an ordinary word.
+   */
+  private static Optional<String> mentioned(String message, List<Place> places) {
+    List<String> words = List.of(message.substring(message.lastIndexOf(':') + 1).split("\\W+", -1));
+    List<Place> named =
+        places.stream()
+            .filter(place -> place.value().asText().isPresent() && words.contains(place.name()))
+            .filter(place -> place.name().chars().anyMatch(Character::isUpperCase))
+            .toList();
+    return named.size() == 1 ? Optional.of(named.getFirst().path()) : Optional.empty();
   }
 
   private static String append(String start, List<FieldPath.Step> steps) {
