@@ -89,7 +89,8 @@ record SentFields(JsonObject body) {
       return field.isEmpty() || field.text().equals("0");
     }
     Matcher quoted = QUOTED_VALUE.matcher(cause.message());
-    if (!quoted.lookingAt() || quoted.group(1).equals('"' + field.name() + '"')) {
+    if (!quoted.lookingAt()
+        || (!field.name().isEmpty() && quoted.group(1).equals('"' + field.name() + '"'))) {
       // The error is about the field as a whole, or about its name.
       return field.value().isPresent();
     }
