@@ -65,6 +65,10 @@ public record SentField(FieldPath path, List<JsonValue> ancestors, Optional<Json
   }
 
   private Stream<SentField> below(String step) {
+    // The API server reads this required structure as an empty one if it is left out.
+    if (value.isEmpty() && name().equals("podAffinityTerm")) {
+      return entry(JsonObject.EMPTY, step);
+    }
     return switch (value.orElse(JsonNull.NULL)) {
       case JsonObject object -> entry(object, step);
       case JsonArray list -> items(list, step);

@@ -98,6 +98,7 @@ class SentFieldsTest {
           terms[0].values | Required value: must be specified when `operator` is 'In' or 'NotIn' | terms: [{operator: In}] | terms: [{operator: Exists}]
           terms[0].topologyKey | Required value: can not be empty | terms: [{}] | terms: [{topologyKey: a}]
           keys[0] | Invalid value: "": name part must be non-empty | keys: [""] | keys: [a]
+          terms[0].podAffinityTerm.topologyKey | Required value: can not be empty | terms: [{weight: 1}] | terms: [{podAffinityTerm: {topologyKey: a}}]
           terms[0].maxSkew | Invalid value: 0: must be greater than zero | terms: [{}] | terms: [{maxSkew: 1}]
           terms[0].minDomains | Invalid value: 0: must be greater than zero | terms: [{minDomains: 0}] | terms: [{}]
           terms[0].whenUnsatisfiable | Unsupported value: "": supported values: "a" | terms: [{}] | terms: [{whenUnsatisfiable: a}]

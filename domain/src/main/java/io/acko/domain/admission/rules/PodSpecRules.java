@@ -1,5 +1,6 @@
 package io.acko.domain.admission.rules;
 
+import io.acko.domain.json.Quantity;
 import static io.acko.domain.admission.rules.FieldCheck.ifField;
 import static io.acko.domain.admission.rules.FieldCheck.ifNotAtLeast;
 import static io.acko.domain.admission.rules.FieldCheck.ifNotOneOf;
@@ -61,6 +62,18 @@ final class PodSpecRules {
               "{} is too short: the server may be killed before it has flushed its data",
               "use 60 or more",
               ifField(seconds -> seconds.isInRange(0, MIN_GRACE_SECONDS - 1))),
+          // The API server's error for such a value names no field.
+          ValidationRule.error(
+              "pod-quantity-malformed",
+              "spec.**",
+              "'{}' is not a valid quantity",
+              "use a value such as 1Mi",
+              ifField(field -> field.isPresent() && field.text().flatMap(Quantity::parse).isEmpty())
+                  .at(
+                      "podSpec.sidecars[*].env[*].valueFrom.resourceFieldRef.divisor",
+                      "podSpec.initContainers[*].env[*].valueFrom.resourceFieldRef.divisor",
+                      "storage.volumes[*].source.emptyDir.sizeLimit",
+                      "rackConfig.racks[*].storage.volumes[*].source.emptyDir.sizeLimit")),
           ValidationRule.error(
               "object-name-malformed",
               "spec.**",

@@ -1,5 +1,7 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.json.JsonPrinter;
+import java.util.Comparator;
 import io.acko.domain.admission.ImmutableFieldEdits;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
@@ -61,8 +63,7 @@ public final class RejectedFields {
         new Place("spec", "", spec.without("overrides")).withDescendants().toList();
     return PATH.matcher(failure.message())
         .results()
-        .flatMap(
-            path -> bodies.stream().flatMap(body -> SentField.find(body, path.group(1)).stream()))
+        .flatMap(path -> bodies.stream().flatMap(body -> candidates(body, path.group(1), failure)))
         .flatMap(field -> sourceOf(field, places).stream())
         .findFirst()
         .or(() -> mentioned(failure.message(), places))
@@ -70,6 +71,14 @@ public final class RejectedFields {
             path ->
                 new Failure.Rejected(failure.reason(), failure.message() + " (from " + path + ")"))
         .orElse(failure);
+  }
+
+  /** If a path fits several list items, one whose value is quoted comes first, and one without the field last. */
+  private static Stream<SentField> candidates(JsonObject body, String path, Failure failure) {
+    return SentField.find(body, path).stream()
+        .sorted(
+            Comparator.comparingInt(
+                field -> field.value().map(value -> failure.message().contains(JsonPrinter.print(value)) ? 0 : 1).orElse(2)));
   }
 
   /** Returns the path that {@link #withSource} has added to a message. */
