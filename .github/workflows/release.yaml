@@ -15,7 +15,7 @@ jobs:
   check:
     name: Check the version and the nightly run
     runs-on: ubuntu-24.04
-    timeout-minutes: 5
+    timeout-minutes: 20
     permissions:
       contents: read
       actions: read # lists the nightly runs
@@ -24,6 +24,15 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          init-shell: none
+      - name: Install a control plane, on which the check creates the objects of this version
+        run: .ci/tools >>"$GITHUB_PATH"
       - run: .ci/release check "$GITHUB_REF_NAME"
       - run: .ci/release check-nightly "$(git rev-parse HEAD)"
         env:

@@ -1,6 +1,9 @@
 package io.acko.domain;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonParser;
 import io.acko.domain.json.JsonPrinter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,11 +13,13 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * What a release stored in Kubernetes, as files with one JSON object per line. The upgrade tests
- * write them once, with {@code -Drelease.freeze=VERSION}. They never change after the release.
+ * write them once, with {@code -Drelease.freeze=VERSION}. They never change after the release. With
+ * {@code -Drelease.compare=true} too, the same run only compares its objects with the files.
  */
 public record FrozenRelease(String version) {
   private static final Path DIRECTORY =
@@ -37,7 +42,7 @@ public record FrozenRelease(String version) {
     }
   }
 
-  /** Returns the release whose files this test run must write. */
+  /** Returns the release whose files this test run must write or compare. */
   public static Optional<FrozenRelease> toFreeze() {
     return Optional.ofNullable(System.getProperty("release.freeze")).map(FrozenRelease::new);
   }
@@ -52,10 +57,26 @@ public record FrozenRelease(String version) {
     return Files.readAllLines(file(name));
   }
 
-  /** Replaces a file. */
-  public void write(String name, List<JsonObject> objects) throws IOException {
-    Files.createDirectories(file(name).getParent());
-    Files.write(file(name), objects.stream().map(JsonPrinter::print).toList());
+  /** Replaces a file. A run that only compares fails instead if the file has other values. */
+  public void freeze(String name, List<JsonObject> objects) throws IOException {
+    if (Boolean.getBoolean("release.compare")) {
+      Set<String> frozen = StoredValues.of(read(name).stream().map(FrozenRelease::parse).toList());
+      Set<String> current = StoredValues.of(objects);
+      assertThat(Stream.concat(only("frozen", frozen, current), only("current", current, frozen)))
+          .as("the differences between %s and this build", file(name))
+          .isEmpty();
+    } else {
+      Files.createDirectories(file(name).getParent());
+      Files.write(file(name), objects.stream().map(JsonPrinter::print).toList());
+    }
+  }
+
+  static JsonObject parse(String json) {
+    return (JsonObject) JsonParser.parse(json).orElseThrow();
+  }
+
+  private static Stream<String> only(String side, Set<String> values, Set<String> others) {
+    return values.stream().filter(one -> !others.contains(one)).map(one -> side + ": " + one);
   }
 
   private Path file(String name) {

@@ -183,7 +183,7 @@ class OperatorUpgradeTest {
               .filter(object -> !object.getMetadata().getName().startsWith("kube-"))
               .map(object -> portable(JsonConverter.fromModel(object)))
               .toList();
-      release.write("objects", objects);
+      release.freeze("objects", objects);
       delete(rig, space, objects);
       await("the deletion of " + space)
           .atMost(TIMEOUT)

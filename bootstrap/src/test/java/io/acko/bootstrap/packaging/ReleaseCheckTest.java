@@ -16,13 +16,21 @@ class ReleaseCheckTest {
   private static final String FUNCTIONS =
       """
       frozen=bootstrap/src/test/releases/1.2.3
-      mvn() { return "${MAVEN_EXIT:-0}"; }
+      export frozen
+      # Stands in for the upgrade tests of a build that stores the content of the file "stored".
+      mvn() {
+        case "$*" in
+          *-Drelease.freeze=1.2.3*-Drelease.compare=true) cmp stored $frozen/objects.jsonl ;;
+          *-Drelease.freeze=1.2.3*) mkdir -p $frozen && cp stored $frozen/objects.jsonl ;;
+        esac
+      }
       export -f mvn
       set_version() {
         sed "s|^  <version>.*<|  <version>$1<|" "$0/pom.xml" >pom.xml
         echo "## $1" >.github/CHANGELOG.md
       }
-      edit_code() { echo edit >>domain/src/main/Code.java; }
+      edit_comment() { echo // edit >>domain/src/main/Code.java; }
+      store_more() { echo {} >>stored; }
       """;
 
   @TempDir Path repository;
@@ -33,11 +41,10 @@ class ReleaseCheckTest {
         run(
             """
             git init -q
-            mkdir -p .ci .github domain/src/main $frozen
+            mkdir -p .ci .github domain/src/main
             cp "$0/.ci/release" .ci
-            echo '{}' >$frozen/objects.jsonl
             set_version 1.2.3
-            edit_code
+            store_more
             .ci/release freeze
             git add .
             """);
@@ -50,14 +57,14 @@ class ReleaseCheckTest {
       textBlock =
           """
           true                                         | v1.2.3      | 0 | ''
-          echo text >README.md                         | v1.2.3      | 0 | ''
-          edit_code; .ci/release freeze                | v1.2.3      | 0 | ''
+          edit_comment                                 | v1.2.3      | 0 | ''
+          store_more; .ci/release freeze               | v1.2.3      | 0 | ''
           set_version 1.3.0-rc.1                       | v1.3.0-rc.1 | 0 | ''
           true                                         | v0.0.1      | 1 | pom.xml has the version 1.2.3
           echo "## 1.2.3-rc.1" >.github/CHANGELOG.md   | v1.2.3      | 1 | has no section for 1.2.3
           set_version 1.3.0                            | v1.3.0      | 1 | run .ci/release freeze
-          edit_code                                    | v1.2.3      | 1 | run .ci/release freeze
-          edit_code; ! MAVEN_EXIT=1 .ci/release freeze | v1.2.3      | 1 | run .ci/release freeze
+          store_more                                   | v1.2.3      | 1 | run .ci/release freeze
+          store_more; ! .ci/release check v1.2.3       | v1.2.3      | 1 | run .ci/release freeze
           echo "{}" >>$frozen/objects.jsonl            | v1.2.3      | 1 | run .ci/release freeze
           """)
   void tagNeedsItsVersionItsChangelogAndCurrentFrozenObjects(

@@ -36,7 +36,7 @@ class CrdUpgradeTest {
   @BeforeAll
   static void freeze() throws IOException {
     if (FrozenRelease.toFreeze().isPresent()) {
-      FrozenRelease.toFreeze().get().write("crds", CURRENT);
+      FrozenRelease.toFreeze().get().freeze("crds", CURRENT);
     }
   }
 

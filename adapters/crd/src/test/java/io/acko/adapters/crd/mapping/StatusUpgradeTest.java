@@ -98,7 +98,7 @@ class StatusUpgradeTest {
           .as("fields of %s that no generated status has", crd)
           .allMatch(NOT_GENERATED.asPredicate().or(CONVERTED.asPredicate()));
     }
-    FrozenRelease.toFreeze().get().write("statuses", kept);
+    FrozenRelease.toFreeze().get().freeze("statuses", kept);
   }
 
   @ParameterizedTest
