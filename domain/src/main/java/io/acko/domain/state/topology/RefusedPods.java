@@ -35,13 +35,14 @@ public final class RefusedPods {
     if (refusal.isEmpty()) {
       return earlier
           .filter(_ -> pod.stream().allMatch(successor -> awaitsKubelet(successor, now)))
-          .map(one -> problem(name, one.message(), wasWarning));
+          .map(one -> one.withSeverity(severity(wasWarning)));
     }
     boolean lasts =
         wasWarning
             || (earlier.isPresent() && isNewerThanStatus(pod.get(), observed))
             || PendingPods.severityOfWait(pod.get(), now) == Problem.Severity.WARNING;
-    return Optional.of(problem(name, name + ": " + refusal.get().text(), lasts));
+    Problem problem = new Problem(Reason.POD_REFUSED, name, name + ": " + refusal.get().text());
+    return Optional.of(problem.withSeverity(severity(lasts)));
   }
 
   /** Returns why the kubelet has refused this pod; empty if it has not. */
@@ -70,8 +71,7 @@ public final class RefusedPods {
         .isPresent();
   }
 
-  private static Problem problem(String pod, String message, boolean needsPerson) {
-    return new Problem(Reason.POD_REFUSED, pod, message)
-        .withSeverity(needsPerson ? Problem.Severity.WARNING : Problem.Severity.INFO);
+  private static Problem.Severity severity(boolean needsPerson) {
+    return needsPerson ? Problem.Severity.WARNING : Problem.Severity.INFO;
   }
 }

@@ -134,12 +134,10 @@ class StartVerdictTest {
 
   @Test
   void bindAddressOfAnotherListenerCountsToo() {
-    String log =
-        NOT_BOUND
-            + "CRITICAL (fabric): (fabric.c:2441) Could not create fabric listener socket - check configuration";
-
-    assertThat(ofDatabasePod(binding("fabric", "192.0.2.1"), failure(log)))
-        .isEqualTo(FailureKind.PERMANENT);
+    assertVerdict(
+        FailureKind.PERMANENT,
+        "{aerospikeConfig: {network: {admin: {address: 192.0.2.1, port: 3008}}}}",
+        NOT_BOUND + "CRITICAL (service): (service.c:413) couldn't initialize admin socket");
   }
 
   @Test
