@@ -212,7 +212,7 @@ public final class ReconcileCluster {
           switch (sent) {
             case AdminCommand.SetConfig(var change) ->
                 Optional.of(pod + " rejected " + change.text() + ": " + text);
-            case AdminCommand.Truncate _ ->
+            case AdminCommand.Truncate _, AdminCommand.DiscardNamespace _ ->
                 Optional.of(pod + " rejected " + sent.command().text() + ": " + text);
             case AdminCommand.CorrectMinClusterSize _,
                 AdminCommand.TipClear _,

@@ -181,6 +181,27 @@ public record ClusterCapacity(Map<String, Load> loads, Layout layout, HoldSuppor
                     || (away.isHeld() && away.breaches(Limit.Outcome.EVICTS).isEmpty()));
   }
 
+  /**
+   * Returns whether these pods may start with empty storage, to be refilled by the other nodes. The
+   * number of other nodes must be at least the replication factor. They must also have room for all
+   * replicas, unless a hold of migrations applies. During a hold, the other nodes copy nothing, so
+   * some records have only one running copy whether or not the pod is refilled.
+   */
+  public boolean allowsRefill(List<String> pods, String namespace) {
+    long staying =
+        layout.without(pods).nodes().stream()
+            .filter(node -> node.namespaces().containsKey(namespace))
+            .count();
+    if (staying < layout.replicas().getOrDefault(namespace, 1)) {
+      return false;
+    }
+    Assessment away = whileAway(pods);
+    Forecast expected =
+        away.isHeld() ? Forecast.of(loads, layout, Forecast.Margin.NONE) : away.forecast();
+    return expected.reached().stream()
+        .noneMatch(usage -> !usage.evicts() && usage.namespace().equals(namespace));
+  }
+
   /** Returns the cluster after its nodes have given records to the added nodes of the layout. */
   ClusterCapacity rebalancedTo(Layout other) {
     if (other.nodes().size() <= layout.nodes().size()) {

@@ -67,6 +67,41 @@ public record Headroom(ClusterCapacity cluster, Set<String> namespaces) {
         .findFirst();
   }
 
+  /**
+   * Returns whether the namespaces accept writes with this many pods, even if a warning remains.
+   *
+   * @param needsBlocks whether writes fail for lack of free blocks. Otherwise a server writes into
+   *     its open blocks as soon as it has left stop-writes
+   */
+  public boolean acceptsWritesWith(int size, boolean needsBlocks) {
+    Layout larger = cluster.layout().withSize(size);
+    return cluster.rebalancedTo(larger).forecast().reached().stream()
+        .filter(usage -> namespaces.contains(usage.namespace()) && !usage.evicts())
+        .allMatch(
+            usage ->
+                switch (usage.limit()) {
+                  case FREE_BLOCKS -> !needsBlocks || freesReplicaBlocks(usage, larger);
+                  case AVAILABLE -> freesReplicaBlocks(usage, larger);
+                  default -> false;
+                });
+  }
+
+  /**
+   * Returns whether the scale-up empties some blocks so far that they are defragmented, which the
+   * forecast does not rely on. A node gives away only replicas, and it has written those into other
+   * blocks than its masters. With two replicas, a fourth pod takes half of each such block (server
+   * 8.1.2).
+   */
+  private boolean freesReplicaBlocks(Usage usage, Layout larger) {
+    String name = usage.namespace();
+    double factor = larger.replicas().getOrDefault(name, 1);
+    double leaving = 1 - larger.share(name) / cluster.layout().share(name);
+    NodeStorage storage = larger.node(usage.pod()).orElseThrow().namespaces().get(name);
+    return storage != null
+        && factor > 1
+        && 1 - leaving * factor / (factor - 1) <= OccupiedBlocks.defragThreshold(storage.limits());
+  }
+
   /** Returns one edit of sizes and limits that gives the present pods enough room, if any does. */
   public Optional<LargerSizes> settings() {
     return new Remedies(cluster.withLimits(List.of(), node -> node), SchedulingRoom.UNKNOWN)

@@ -1,5 +1,7 @@
 package io.acko.domain.capacity;
 
+import io.acko.domain.aerospike.validation.CommunityDataLimit;
+import java.math.BigInteger;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -114,6 +116,22 @@ public record Layout(List<NodeCapacity> nodes, Map<String, Integer> replicas) {
     long holders = nodes.stream().filter(node -> node.namespaces().containsKey(namespace)).count();
     int factor = replicas.getOrDefault(namespace, 1);
     return (double) factor / Math.max(factor, holders);
+  }
+
+  /** Returns whether a node has more storage than Community Edition starts with. */
+  boolean exceedsDataLimit() {
+    return nodes.stream()
+        .map(
+            node ->
+                node.namespaces().entrySet().stream()
+                    .map(
+                        one ->
+                            new CommunityDataLimit.Share(
+                                one.getKey(),
+                                BigInteger.valueOf(one.getValue().limits().totalBytes()),
+                                Math.max(1, replicas.getOrDefault(one.getKey(), 1))))
+                    .toList())
+        .anyMatch(shares -> new CommunityDataLimit(shares).isExceeded());
   }
 
   /** Adds nodes, or removes the last ones, until there are this many. */

@@ -134,11 +134,27 @@ public record NamespaceLimits(
 
   /** Returns the percentage of used storage at which writes stop if no block is fragmented. */
   public int limitPercent() {
-    long byBlocks = 100 * (writableBytes() - leastOverheadBytes()) / Math.max(1, totalBytes);
+    return Math.min(configuredPercent(), percentOfBlocks(leastOverheadBytes()));
+  }
+
+  /**
+   * Returns the limit to show to the user. That is the configured one, unless the blocks run out
+   * before it. {@link #limitPercent} can be a little lower, because it counts the open blocks as
+   * empty.
+   */
+  public int shownPercent() {
+    long headers = leastOverheadBytes() - BLOCK_BYTES * parts;
+    return percentOfBlocks(headers) >= configuredPercent() ? configuredPercent() : limitPercent();
+  }
+
+  /** Returns the percentage of used storage at which the settings stop writes. */
+  public int configuredPercent() {
     long byUsed = get(CapacitySetting.USED_LIMIT) > 0 ? get(CapacitySetting.USED_LIMIT) : 100;
-    return (int)
-        Math.max(
-            0, Math.min(byBlocks, Math.min(byUsed, 100 - get(CapacitySetting.AVAILABLE_LIMIT))));
+    return Math.clamp(Math.min(byUsed, 100 - get(CapacitySetting.AVAILABLE_LIMIT)), 0, 100);
+  }
+
+  private int percentOfBlocks(long overheadBytes) {
+    return Math.clamp(100 * (writableBytes() - overheadBytes) / Math.max(1, totalBytes), 0, 100);
   }
 
   long get(CapacitySetting setting) {

@@ -107,7 +107,7 @@ public record OccupiedBlocks(double liveBytes, double overheadBytes) {
     return (whenWritten - threshold) / StrictMath.log(whenWritten / threshold);
   }
 
-  private static double defragThreshold(NamespaceLimits limits) {
+  static double defragThreshold(NamespaceLimits limits) {
     CapacitySetting setting = CapacitySetting.DEFRAG_THRESHOLD;
     return limits.settings().getOrDefault(setting, setting.defaultValue()) / 100.0;
   }

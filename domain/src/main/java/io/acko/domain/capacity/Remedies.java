@@ -357,7 +357,7 @@ final class Remedies {
     boolean onDisk = limits.medium() != NamespaceLimits.Medium.MEMORY;
     long blocks = roundedUp((double) (enough - 1));
     long mebibytes = blocks * (onDisk ? NamespaceLimits.BLOCK_BYTES : step) / Usage.MEBIBYTE;
-    if (onDisk && mebibytes > MAX_FILE_MEBIBYTES) {
+    if ((onDisk && mebibytes > MAX_FILE_MEBIBYTES) || enlarged.apply(blocks).exceedsDataLimit()) {
       return Optional.empty();
     }
     long bytes = mebibytes * Usage.MEBIBYTE;

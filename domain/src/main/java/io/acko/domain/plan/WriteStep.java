@@ -309,13 +309,14 @@ public sealed interface WriteStep {
     /**
      * Three kinds of command may fail without harm. If speeding up migrations fails, they still
      * finish at the usual speed. If setting {@code min-cluster-size} fails, the next reconcile
-     * reads the old value, and a disruption that needs the new value waits. A truncation stays in
-     * the status until it is in effect.
+     * reads the old value, and a disruption that needs the new value waits. A truncation is sent
+     * again until it is in effect.
      */
     @Override
     public boolean isBestEffort() {
       return commands.stream().anyMatch(AdminCommand.CorrectMinClusterSize.class::isInstance)
           || commands.stream().anyMatch(AdminCommand.Truncate.class::isInstance)
+          || commands.stream().anyMatch(AdminCommand.DiscardNamespace.class::isInstance)
           || MigrationRequest.ALL.stream()
               .anyMatch(
                   request -> request.raisesSpeed() && commands.equals(List.of(request.command())));

@@ -43,6 +43,7 @@ import io.acko.domain.policy.runtime.EvictionCutoffPolicy;
 import io.acko.domain.policy.runtime.InheritedSettingsPolicy;
 import io.acko.domain.policy.runtime.MigrationSpeedPolicy;
 import io.acko.domain.policy.runtime.NamespaceDefaultsPolicy;
+import io.acko.domain.policy.runtime.RemovedNamespacePolicy;
 import io.acko.domain.policy.runtime.ReplicationFactorPolicy;
 import io.acko.domain.policy.runtime.RestartedServerPolicy;
 import io.acko.domain.policy.runtime.TruncationPolicy;
@@ -123,6 +124,8 @@ final class ReconcilePipeline {
         // up those migrations.
         plan.addProtective(new MigrationSpeedPolicy());
         plan.addProtective(TRUNCATIONS);
+        // Those migrations may also be unable to end without this policy.
+        plan.addProtective(new RemovedNamespacePolicy());
         // This runs before every policy that can wait for the lost pod.
         replaceLostPod(plan);
         // An orphan stalls the cluster, so the checks of a newer spec must not delay its repair.

@@ -61,6 +61,11 @@ public record Storage(
     return pvcVolumes().stream().filter(Volume::isWritable).toList();
   }
 
+  /** Returns the volume that the server gets as a raw block device at this path. */
+  public Optional<Volume> deviceAt(String path) {
+    return volumes.stream().filter(one -> one.isBlock() && one.mount().equals(path)).findFirst();
+  }
+
   /** Returns the volume that contains a file: the one with the longest matching mount path. */
   public Optional<Volume> volumeContaining(String file) {
     return volumes.stream()

@@ -101,6 +101,11 @@ public record Volume(
     };
   }
 
+  /** Returns the {@link #specifiedSize}; 0 if it is missing or invalid. */
+  public long bytes() {
+    return specifiedSize().map(size -> Math.max(0, (long) size.doubleValue())).orElse(0L);
+  }
+
   /** Returns whether the volume is a path on the Kubernetes node. */
   public boolean isHostPath() {
     return source instanceof VolumeSource.PassedThrough(String type, var _)

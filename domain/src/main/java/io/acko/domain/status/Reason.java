@@ -62,12 +62,14 @@ public enum Reason implements ApiEnum {
       "DataUsedPct",
       Category.STOP_WRITES,
       "the used storage of a namespace has reached stop-writes-used-pct",
-      "raise data-size, filesize or that limit, or add Aerospike nodes"),
+      "add Aerospike nodes, or raise that limit; or raise data-size or filesize, which restarts the pods"
+          + LastResort.ALTHOUGH_DELETES_RETURN),
   DATA_AVAIL_PCT(
       "DataAvailPct",
       Category.STOP_WRITES,
       "the free blocks of a namespace are below stop-writes-avail-pct",
-      "raise data-size or filesize, or add Aerospike nodes",
+      "add Aerospike nodes; or raise data-size or filesize, which restarts the pods"
+          + LastResort.ALTHOUGH_DELETES_RETURN,
       deleteRecords()),
   INDEXES_MEMORY_BUDGET(
       "IndexesMemoryBudget",
@@ -78,7 +80,8 @@ public enum Reason implements ApiEnum {
       "SystemMemory",
       Category.STOP_WRITES,
       "system memory usage exceeds stop-writes-sys-memory-pct",
-      "raise the memory limit of the pods, or add Aerospike nodes"),
+      "add Aerospike nodes; or raise the memory limit, which restarts the pods"
+          + LastResort.ALTHOUGH_DELETES_RETURN),
   LIMIT_REACHED(
       "LimitReached",
       Category.STOP_WRITES,
@@ -113,6 +116,11 @@ public enum Reason implements ApiEnum {
       Category.OTHER,
       "a PVC was deleted while its pod runs; Kubernetes removes it as soon as the pod is deleted",
       "keep the pod running until its records are on another pod, in a backup or on a retained PersistentVolume"),
+  DATA_LIMIT_EXCEEDED(
+      "DataLimitExceeded",
+      Category.OTHER,
+      "the raw devices of a pod exceed the size limit of Community Edition, so its server cannot start again once it has stopped",
+      "raise the replication-factor, or replace the racks by racks with smaller volumes; do not stop a pod until then"),
   PERMANENT_ERROR(
       "PermanentError",
       Category.BREAKER_OPEN,
@@ -268,6 +276,11 @@ public enum Reason implements ApiEnum {
       Category.BLOCKED,
       "a change would take an Aerospike node to a limit at which it stops writes",
       "add room, or revert the change; the status gives the numbers"),
+  DATA_LIMIT_PREVENTS_START(
+      "DataLimitPreventsStart",
+      Category.BLOCKED,
+      "a spec is not applied or a pod is not stopped, because the pod's raw devices would exceed the size limit of Community Edition at its next start",
+      "revert the change, raise the replication-factor, or replace the racks by racks with smaller volumes"),
   DELETED_RECORDS_WOULD_RETURN(
       "DeletedRecordsWouldReturn",
       Category.BLOCKED,
@@ -284,7 +297,7 @@ public enum Reason implements ApiEnum {
       "WaitingForVolumeExpansion",
       Category.WAITING,
       "the data files in the spec do not fit until a PVC has been expanded",
-      "if the PVC does not grow, check its events, or revert the size and the filesize"),
+      "if the PVC does not grow, check its events; if its storage cannot expand it, revert the size and the filesize, and add pods instead"),
   VOLUME_EXPANSION_FAILED(
       "VolumeExpansionFailed",
       Category.OTHER,
@@ -681,7 +694,9 @@ public enum Reason implements ApiEnum {
       "LastBlocksInUse",
       Category.CAPACITY,
       "a file, device or memory stripe has no free block left, but no write has failed yet",
-      "enlarge the storage; if the restart waits, add Aerospike nodes"),
+      "enlarge the storage, which restarts the pods"
+          + LastResort.ALTHOUGH_DELETES_RETURN
+          + "; if the restart waits, add Aerospike nodes"),
   NO_ROOM_FOR_NODE_LOSS(
       "NoRoomForNodeLoss",
       Category.CAPACITY,

@@ -1,5 +1,7 @@
 package io.acko.domain.admission.rules;
 
+import io.acko.domain.aerospike.conffile.ConfBlock;
+import io.acko.domain.aerospike.validation.CommunityDataLimit;
 import io.acko.domain.aerospike.validation.ParsedConfigSection;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.json.Quantity;
@@ -45,6 +47,15 @@ final class CapacityRules {
               "reduce filesize, or raise the volume's size in the spec; a PVC that already has "
                   + "that capacity needs no expansion",
               input -> RackStorageLayout.of(input).flatMap(CapacityRules::aboveVolume).distinct()),
+          ValidationRule.errorUnlessRunning(
+              "storage-devices-above-limit",
+              "spec.aerospikeConfig.namespaces",
+              "Community Edition limit exceeded: with the volumes of their raw devices, the "
+                  + "namespaces are sized for {} GiB of unique data per Aerospike node, and no "
+                  + "server starts with more than 640 GiB",
+              "use smaller or fewer volumes on more pods, or raise replication-factor (unique data "
+                  + "is size / (2 x replication-factor))",
+              RackStorageLayout.each(CapacityRules::devicesAboveLimit)),
           ValidationRule.errorUnlessRunning(
               "memory-above-limit",
               MEMORY,
@@ -112,6 +123,20 @@ final class CapacityRules {
         volume.name(),
         mebibytes(new BigDecimal(bytes)),
         available.divide(MEBIBYTE, 0, RoundingMode.FLOOR));
+  }
+
+  /** Leaves storage that exceeds the limit even without its devices to the configuration rules. */
+  private static Stream<RuleMatch> devicesAboveLimit(RackStorageLayout layout) {
+    if (layout.dataPaths("device").isEmpty()) {
+      return Stream.empty();
+    }
+    List<ConfBlock> namespaces = layout.root().conf().blocks("namespace");
+    CommunityDataLimit limit =
+        CommunityDataLimit.of(
+            namespaces, path -> layout.storage().deviceAt(path).map(Volume::bytes).orElse(0L));
+    return limit.isExceeded() && !CommunityDataLimit.of(namespaces, _ -> 0).isExceeded()
+        ? Stream.of(RuleMatch.missing(layout.path("namespaces"), limit.gibibytes()))
+        : Stream.empty();
   }
 
   /** Ignores an invalid size of a PVC, which another rule reports. */

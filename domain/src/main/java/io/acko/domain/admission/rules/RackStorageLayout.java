@@ -126,8 +126,7 @@ record RackStorageLayout(
 
   /** Returns whether a volume provides a block device at this path. */
   boolean hasDevice(String name) {
-    return storage.volumes().stream()
-            .anyMatch(volume -> volume.isBlock() && volume.mount().equals(name))
+    return storage.deviceAt(name).isPresent()
         || storage.volumeContaining(name).filter(Volume::isHostPath).isPresent();
   }
 

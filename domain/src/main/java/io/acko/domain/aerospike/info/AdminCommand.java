@@ -76,6 +76,9 @@ public sealed interface AdminCommand {
    */
   record Truncate(Truncation truncation) implements AdminCommand {}
 
+  /** Removes all records of a namespace, permanently and in the whole cluster. */
+  record DiscardNamespace(String namespace) implements AdminCommand {}
+
   /** Returns the info command to send. */
   default InfoCommand<OkResponse> command() {
     return switch (this) {
@@ -88,6 +91,9 @@ public sealed interface AdminCommand {
       case CorrectMinClusterSize(int size) -> setMinClusterSize(size).command();
       case UndoTruncation(Truncation one) -> TruncationCommands.undo(one);
       case Truncate(Truncation one) -> TruncationCommands.apply(one);
+      case DiscardNamespace(String namespace) ->
+          new InfoCommand<>(
+              InfoText.of("truncate-namespace:namespace=%s", namespace), InfoValueParser::ok);
       case Recluster _ -> InfoCommands.RECLUSTER;
     };
   }

@@ -30,7 +30,16 @@ record NamespaceConfigRules(ConfigRuleContext context) {
       }
       namespace.stanzas(StorageEngine.SECTION).forEach(engine -> backing(namespace, engine, used));
     }
-    new CommunityDataLimit(context).validate();
+    dataLimit();
+  }
+
+  /** The sizes of raw devices are not in the configuration, so an admission rule adds them. */
+  private void dataLimit() {
+    CommunityDataLimit limit =
+        CommunityDataLimit.of(context.root().conf().blocks("namespace"), _ -> 0);
+    if (limit.isExceeded()) {
+      context.report(CrossFieldRules.DATA_LIMIT, "namespaces", limit.gibibytes());
+    }
   }
 
   private void count() {

@@ -41,7 +41,7 @@ public final class EvictionChecks {
 
   /** The checks that still block when the user accepts data loss. */
   private static final Set<SafetyCheck> WITHOUT_CONSENT =
-      Set.of(SafetyCheck.USAGE_KNOWN, SafetyCheck.ENOUGH_CAPACITY);
+      Set.of(SafetyCheck.USAGE_KNOWN, SafetyCheck.ENOUGH_CAPACITY, SafetyCheck.BELOW_DATA_LIMIT);
 
   private static final Set<SafetyCheck> OF_ROOM =
       Set.of(SafetyCheck.ENOUGH_CAPACITY, SafetyCheck.NO_RECORDS_EVICTED);
@@ -176,12 +176,13 @@ public final class EvictionChecks {
                             .formatted(pod, name, cause)));
       }
     }
-    return unlessAccepted(risks, Loss.onlyOn(List.of(pod)))
-        .or(
-            () ->
-                SafetyCheck.NO_RECORDS_EVICTED.run(eviction).stream()
-                    .findFirst()
-                    .map(one -> new FailedSafetyCheck(SafetyCheck.NO_RECORDS_EVICTED, one)));
+    return failure(SafetyCheck.BELOW_DATA_LIMIT, eviction)
+        .or(() -> unlessAccepted(risks, Loss.onlyOn(List.of(pod))))
+        .or(() -> failure(SafetyCheck.NO_RECORDS_EVICTED, eviction));
+  }
+
+  private static Optional<FailedSafetyCheck> failure(SafetyCheck check, SafetyContext eviction) {
+    return check.run(eviction).stream().findFirst().map(one -> new FailedSafetyCheck(check, one));
   }
 
   /**

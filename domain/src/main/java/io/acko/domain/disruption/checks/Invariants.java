@@ -1,5 +1,6 @@
 package io.acko.domain.disruption.checks;
 
+import static io.acko.domain.disruption.checks.SafetyCheck.BELOW_DATA_LIMIT;
 import static io.acko.domain.disruption.checks.SafetyCheck.DATA_PERSISTED;
 import static io.acko.domain.disruption.checks.SafetyCheck.DELETES_KEPT;
 import static io.acko.domain.disruption.checks.SafetyCheck.ENOUGH_CAPACITY;
@@ -78,7 +79,7 @@ import java.util.Set;
  *   <li>{@link #oneCluster}: NODE_IDS_UNIQUE, SIZE, INTEGRITY, MEMBERSHIP, SAME_CLUSTER_KEY,
  *       NAMESPACES_AGREE, REPLICATION_FACTOR_UNCHANGED
  *   <li>{@link #serviceRemains}: NO_STOP_WRITES, UPDATED_PODS_READY, MINIMUM_LOWERED,
- *       ENOUGH_CAPACITY, HOLD_PREPARED, RESTART_EFFECTIVE
+ *       BELOW_DATA_LIMIT, ENOUGH_CAPACITY, HOLD_PREPARED, RESTART_EFFECTIVE
  * </ul>
  *
  * <p>The methods test the following properties of the effect. An ordinary restart has only the
@@ -228,6 +229,9 @@ final class Invariants {
     if (effect.takesCopyAway()) {
       require(MINIMUM_LOWERED);
     }
+    if (stopsRunningServers() && effect.returns() != Returns.NEVER) {
+      require(BELOW_DATA_LIMIT);
+    }
     if (needsRoom()) {
       require(ENOUGH_CAPACITY);
     }
@@ -252,6 +256,10 @@ final class Invariants {
   private boolean isByOperator() {
     boolean isPodEvictionOrNone = effect.returns() == Returns.WITH_VOLUMES;
     return !isPodEvictionOrNone;
+  }
+
+  private boolean stopsRunningServers() {
+    return effect.takesCopyAway() || effect.returns() == Returns.ON_RESUME;
   }
 
   private boolean needsRoom() {

@@ -25,6 +25,7 @@ public final class LaterDisruption {
   private static final Set<SafetyCheck> LASTING =
       Set.of(
           SafetyCheck.UNREADY_POD_IGNORABLE,
+          SafetyCheck.BELOW_DATA_LIMIT,
           SafetyCheck.NO_STOP_WRITES,
           SafetyCheck.REPLICA_AVAILABLE,
           SafetyCheck.REPLICAS_COMPLETE,

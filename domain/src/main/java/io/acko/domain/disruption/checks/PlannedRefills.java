@@ -163,7 +163,7 @@ public final class PlannedRefills {
 
   private static boolean allowsRefill(SafetyContext context, String namespace) {
     return CapacityFacts.of(context)
-        .map(facts -> facts.allowsRefill(context.targets(), namespace))
+        .map(facts -> facts.cluster().allowsRefill(context.targets(), namespace))
         .is(true);
   }
 }

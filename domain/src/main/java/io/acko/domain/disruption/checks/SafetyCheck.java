@@ -110,6 +110,9 @@ public enum SafetyCheck {
   /** No pod would restart with a different replication factor, which would stall migrations. */
   REPLICATION_FACTOR_UNCHANGED(
       Reason.REPLICATION_FACTOR_CHANGES, NamespaceHealthChecks::checkReplicationFactorUnchanged),
+  /** The storage of each pod is small enough for Community Edition to start with it. */
+  BELOW_DATA_LIMIT(Reason.DATA_LIMIT_PREVENTS_START, new WithLastResorts(DataLimitCheck::check)),
+
   /** No namespace is in stop-writes, or the disruption adds room. */
   NO_STOP_WRITES(Reason.STOP_WRITES, context -> CapacityChecks.checkNoStopWrites(context)),
   /**

@@ -4,7 +4,6 @@ import io.acko.domain.aerospike.config.AerospikeNodeId;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.ClusterCapacity;
-import io.acko.domain.capacity.Forecast;
 import io.acko.domain.capacity.HoldSupport;
 import io.acko.domain.capacity.Layout;
 import io.acko.domain.capacity.Limit;
@@ -123,7 +122,7 @@ public final class CapacityFacts {
         .flatMap(pod -> RefillRequest.namespaces(context, pod))
         .filter(
             name ->
-                allowsRefill(pods, name)
+                cluster.allowsRefill(pods, name)
                     || context.dataLossOverride().covers(name, Loss.CRASH_DURING_REFILL))
         .toList();
   }
@@ -191,29 +190,6 @@ public final class CapacityFacts {
                                 spec, rack, set.pods().indexOf(starting.pod()))))
         .map(starting::startingAs)
         .orElse(starting);
-  }
-
-  /**
-   * Returns whether these pods may start with empty storage, to be refilled by the other nodes. The
-   * number of other nodes must be at least the replication factor. They must also have room for all
-   * replicas, unless a {@link MigrationHold} applies. During a hold, the other nodes copy nothing,
-   * so some records have only one running copy whether or not the pod is refilled.
-   */
-  public boolean allowsRefill(List<String> pods, String namespace) {
-    long staying =
-        cluster.layout().without(pods).nodes().stream()
-            .filter(node -> node.namespaces().containsKey(namespace))
-            .count();
-    if (staying < cluster.layout().replicas().getOrDefault(namespace, 1)) {
-      return false;
-    }
-    Assessment away = cluster.whileAway(pods);
-    Forecast expected =
-        away.isHeld()
-            ? Forecast.of(cluster.loads(), cluster.layout(), Forecast.Margin.NONE)
-            : away.forecast();
-    return expected.reached().stream()
-        .noneMatch(usage -> !usage.evicts() && usage.namespace().equals(namespace));
   }
 
   /**

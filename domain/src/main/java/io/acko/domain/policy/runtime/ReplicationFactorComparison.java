@@ -14,6 +14,7 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.storage.OversizedStorage;
 import io.acko.domain.state.topology.PendingPods;
 import java.util.List;
 import java.util.Optional;
@@ -117,7 +118,7 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
     return switch (pod.server()) {
       case ABSENT, ENDED -> Optional.empty();
       case RUNNING ->
-          pod.terminating() || !isOrphan(name) || running(name).known().isEmpty()
+          mayRunUnknownServer(pod)
               ? Optional.of(PendingPods.mayHang(observed(), name))
               : Optional.empty();
       case UNKNOWN ->
@@ -130,6 +131,19 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
                   .unknownReason()
                   .map(why -> Obstacle.of(name + " did not report its replication factor: " + why));
     };
+  }
+
+  /**
+   * Returns whether an unready container may have a server that the new factor would miss. No
+   * server can start with {@link OversizedStorage}, so such a container only waits in its start
+   * script, and it needs the new factor to get further.
+   */
+  private boolean mayRunUnknownServer(ObservedPod pod) {
+    String name = pod.name();
+    if (running(name).known().isEmpty()) {
+      return !OversizedStorage.now(observed()).includes(name);
+    }
+    return pod.terminating() || !isOrphan(name);
   }
 
   /**

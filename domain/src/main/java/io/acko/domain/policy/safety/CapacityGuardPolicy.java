@@ -18,6 +18,7 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
+import io.acko.domain.state.storage.OversizedStorage;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
@@ -42,12 +43,28 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
         || context.resource().template() instanceof TemplateResolution.Unavailable) {
       return new PolicyResult.InSync();
     }
+    Optional<Obstacle> oversized = newlyOversized(context);
+    if (oversized.isPresent()) {
+      return PolicyResult.waitFor(Reason.DATA_LIMIT_PREVENTS_START, oversized.get());
+    }
     return switch (CapacityFacts.of(context.safety())) {
       case Reading.Known<CapacityFacts>(CapacityFacts facts) ->
           RoomReduction.beforeAccepting(context, inEffect(context))
               .orElseGet(() -> byForecast(context, facts));
       case Reading.Unknown<CapacityFacts>(String why) -> withoutUsage(context, why);
     };
+  }
+
+  /**
+   * Describes the pods that can start now, but could not with the spec. Validation misses them if
+   * their raw devices are larger than the spec says.
+   */
+  private static Optional<Obstacle> newlyOversized(ReconcileContext context) {
+    OversizedStorage before = OversizedStorage.now(context.observed());
+    return OversizedStorage.withSpec(context.observed())
+        .among(context.topology().pods().stream().filter(pod -> !before.includes(pod)).toList())
+        .obstacle(context.spec().size())
+        .map(obstacle -> obstacle.after(NOT_APPLIED + "with it, ").withAction("revert the change"));
   }
 
   /**
@@ -118,17 +135,20 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
   }
 
   /**
-   * Returns whether waiting for the usage might never end, which is so in three cases:
+   * Returns whether waiting for the usage might never end, which is so in four cases:
    *
    * <ul>
    *   <li>A hibernated cluster starts no pod while its spec waits.
    *   <li>Servers with different replication factors may form no cluster until the spec is applied.
+   *   <li>The spec brings the storage below the limit above which no server starts.
    *   <li>A pod does not run, and might start with the new memory limit of the spec.
    * </ul>
    */
   private static boolean podsMayNeedSpec(ReconcileContext context) {
     ClusterSpec earlier = inEffect(context);
-    if (context.resource().hasStoppedForHibernation() || RoomReduction.isChangingFactors(context)) {
+    if (context.resource().hasStoppedForHibernation()
+        || RoomReduction.isChangingFactors(context)
+        || RoomReduction.letsServersStart(context)) {
       return true;
     }
     return NodeMemory.limitIn(context.spec()) != NodeMemory.limitIn(earlier)

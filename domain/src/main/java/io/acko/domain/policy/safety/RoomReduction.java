@@ -17,6 +17,7 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
+import io.acko.domain.state.storage.OversizedStorage;
 import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.state.topology.PendingPods;
 import io.acko.domain.state.topology.RackStatefulSet;
@@ -115,6 +116,7 @@ public final class RoomReduction {
     return context.spec().size() > earlier.size()
         || !FullNodes.of(context.safety()).isEmpty()
         || isChangingFactors(context)
+        || letsServersStart(context)
         || StalledMigrations.isStalled(context.observed())
         || context.safety().members().stream().anyMatch(pod -> podMayNeedSpec(context, pod));
   }
@@ -128,6 +130,12 @@ public final class RoomReduction {
     ReplicationFactors accepted = DeferredFactors.inEffect(context.withLastValidSpec().safety());
     return context.safety().nodes().stream()
         .anyMatch(node -> ReplicationFactors.of(node).map(accepted::differFrom).is(true));
+  }
+
+  /** Returns whether the spec cures {@link OversizedStorage}, usually with a higher factor. */
+  static boolean letsServersStart(ReconcileContext context) {
+    return OversizedStorage.withSpec(context.observed()).pods().size()
+        < OversizedStorage.now(context.observed()).pods().size();
   }
 
   private static boolean podMayNeedSpec(ReconcileContext context, String name) {

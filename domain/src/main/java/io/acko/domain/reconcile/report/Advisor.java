@@ -1,6 +1,8 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.disruption.checks.CapacityChecks;
+import io.acko.domain.disruption.facts.DataLossOverride;
+import io.acko.domain.disruption.facts.RemovedNamespace;
 import io.acko.domain.failure.Advice;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.observation.CopiedRack;
@@ -97,6 +99,7 @@ final class Advisor {
         .or(() -> rejection(problem).map(Failure::advice))
         .or(() -> cause(problem).map(this::advice))
         .or(() -> obstacle(problem).map(obstacle -> actionOf(obstacle, problem)))
+        .or(() -> ofRemovedNamespace(problem))
         .or(() -> isFreeingRoom(problem) ? Optional.of(Advice.AWAIT_CHANGE) : Optional.empty())
         .or(() -> health.service().room(problem, input.observed()))
         .or(() -> RoomAdvice.ofPendingPod(problem, input.observed()))
@@ -132,6 +135,28 @@ final class Advisor {
             .isPresent();
   }
 
+  /**
+   * More room is no advice for a namespace that is being removed. The consent to its removal ends
+   * with the next edit of the spec, so the user may have to give it again.
+   */
+  private Optional<Advice> ofRemovedNamespace(Problem problem) {
+    if (!problem.lacksRoom()) {
+      return Optional.empty();
+    }
+    return RemovedNamespace.all(input.inEffect()).stream()
+        .filter(removed -> removed.name().equals(problem.subject()))
+        .findFirst()
+        .map(
+            removed ->
+                removed.isGivenUp()
+                    ? PendingCures.ofHalt(input, "").orElse(Advice.AWAIT_CHANGE)
+                    : Advice.of(
+                            "the spec removes this namespace, and its records do not fit on the pods that still have it; decide whether you still need them, and back them up if you do")
+                        .or(
+                            DataLossOverride.of(input.observed().resource())
+                                .offer(List.of(removed.name()), DataLossOverride.Loss.RECORDS)));
+  }
+
   /** Returns whether the pod starts only after the operator has rewritten a copied ConfigMap. */
   private boolean awaitsConfigMap(Problem problem) {
     return problem.reason() == Reason.POD_PENDING
@@ -162,8 +187,12 @@ final class Advisor {
         .map(failure -> RejectedSpec.explain(observed.resource(), input.warnings(), failure));
   }
 
-  /** Returns the problem of a pod that explains this problem completely. */
+  /** Returns the problem of pods that explains this problem completely. */
   private Optional<Problem> cause(Problem problem) {
+    if (problem.reason() == Reason.CONTAINER_CRASHED || problem.reason() == Reason.RESTART_FAILED) {
+      return ProblemFinder.oversizedStorage(input.inEffect())
+          .filter(cause -> !Collections.disjoint(cause.subjects(), problem.subjects()));
+    }
     if (problem.is(Category.MEMBER)) {
       // Servers that form no cluster explain a missing member better than the state of its pod.
       return pods.stream()

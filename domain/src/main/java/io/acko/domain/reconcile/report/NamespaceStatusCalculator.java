@@ -234,7 +234,7 @@ public final class NamespaceStatusCalculator {
             ? warning(name)
             : before
                 .flatMap(NamespaceStatus::warning)
-                .filter(_ -> !hasAllNodes() || warning(name).isPresent());
+                .flatMap(stored -> hasAllNodes() ? remainderOf(stored, name) : Optional.of(stored));
     List<String> pods = stopped.stream().map(ServiceFault::pod).distinct().toList();
     List<String> sets =
         nodes.stream()
@@ -256,12 +256,12 @@ public final class NamespaceStatusCalculator {
                     .anyMatch(
                         one ->
                             one.totalBytes().is(old.totalBytes())
-                                && NamespaceLimits.of(one).limitPercent() == old.limitPercent()))
+                                && NamespaceLimits.of(one).shownPercent() == old.limitPercent()))
         .orElseGet(
             () ->
                 new NamespaceStatus(
                     fullest.used(),
-                    fullest.limitPercent(),
+                    NamespaceLimits.of(fullest.storage()).shownPercent(),
                     fullest.storage().totalBytes().known().orElse(0L),
                     cause,
                     pods,
@@ -270,6 +270,11 @@ public final class NamespaceStatusCalculator {
                     0,
                     0,
                     DiskPeak.NONE));
+  }
+
+  /** Returns what is left of a stored warning. It can become milder, but not more severe. */
+  private Optional<Reason> remainderOf(Reason stored, String name) {
+    return warning(name).map(now -> stored == Reason.NO_ROOM_FOR_NODE_LOSS ? stored : now);
   }
 
   private boolean hasAllNodes() {

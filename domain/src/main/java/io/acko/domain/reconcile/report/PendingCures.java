@@ -13,10 +13,15 @@ import io.acko.domain.observation.ServiceFault;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.storage.OversizedStorage;
 import io.acko.domain.state.topology.PodFailures;
+import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.Category;
+import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,6 +36,9 @@ final class PendingCures {
 
   private static final String STALLED =
       IN_SPEC + "the migrations make no progress, because a node has no free block; ";
+
+  /** How long a change may wait before the advice names what it waits for. */
+  private static final Duration NO_PROGRESS = Duration.ofMinutes(1);
 
   private static final Set<Category> STOPPING_CATEGORIES =
       Set.of(Category.BREAKER_OPEN, Category.BLOCKED, Category.RETRYING, Category.DYNAMIC_CONFIG);
@@ -64,7 +72,34 @@ final class PendingCures {
             () ->
                 StalledMigrations.needRoomWithoutRestart(input.facts().ofCurrentSpec())
                     ? addPod(input.observed())
-                    : Advice.AWAIT_CHANGE);
+                    : lastingWait(input, others).orElse(Advice.AWAIT_CHANGE));
+  }
+
+  /**
+   * Says what the change waits for and how to end that, once it has made no progress for {@link
+   * #NO_PROGRESS}. A pod that is being restarted is progress, because its server can take long to
+   * load its records.
+   */
+  private static Optional<Advice> lastingWait(StatusInput input, List<Problem> others) {
+    Instant limit = input.now().minus(NO_PROGRESS);
+    boolean isLasting =
+        input.operatorState().journal().started().isEmpty()
+            && input
+                .before()
+                .trueCondition(ConditionType.DISRUPTION_BLOCKED)
+                .filter(wait -> !wait.lastTransitionTime().isAfter(limit))
+                .isPresent()
+            && input.before().migration().stream()
+                .noneMatch(one -> one.lastChecked().isAfter(limit));
+    return others.stream()
+        .filter(problem -> isLasting && problem.is(Category.WAITING))
+        .filter(problem -> input.before().problems().stream().anyMatch(problem::isSameAs))
+        .findFirst()
+        .map(
+            wait ->
+                wait.advice()
+                    .withLastResorts(List.of())
+                    .after(IN_SPEC + "it makes no progress. " + wait.message() + "; "));
   }
 
   /**
@@ -73,6 +108,12 @@ final class PendingCures {
    */
   static Optional<Advice> ofPod(
       Reason failure, List<String> pods, ObservedCluster observed, StatusInput input) {
+    if (failure == Reason.CONTAINER_CRASHED && nowFitsDataLimit(pods, input)) {
+      return Optional.of(
+          Advice.of(
+              IN_SPEC
+                  + "the server has not started with it yet; wait for the kubelet's next attempt, which can take five minutes"));
+    }
     // The user's latest spec, which the operator may not have accepted.
     ClusterSpec requested = input.observed().spec();
     boolean isEdited =
@@ -113,6 +154,15 @@ final class PendingCures {
         .advice()
         .withLastResorts(List.of())
         .after(obstacle.reason().text() + " holds it up; for that problem, ");
+  }
+
+  /** Returns whether the ConfigMaps have an edit that ends the pods' {@link OversizedStorage}. */
+  private static boolean nowFitsDataLimit(List<String> pods, StatusInput input) {
+    ObservedCluster observed = input.inEffect();
+    return observed.status().appliedSpec().stream()
+            .map(applied -> observed.withResource(observed.resource().withSpec(applied)))
+            .anyMatch(before -> !OversizedStorage.withSpec(before).among(pods).pods().isEmpty())
+        && OversizedStorage.now(observed).among(pods).pods().isEmpty();
   }
 
   private static boolean isEdited(
@@ -166,7 +216,11 @@ final class PendingCures {
   /** Returns whether the spec has an edit that ends this problem of the running servers. */
   static boolean isInSpec(ObservedCluster observed, Problem problem) {
     if (problem.lacksRoom()) {
-      return RoomAdvice.isInSpec(observed, problem.subject());
+      return RoomAdvice.isInSpec(observed, problem);
+    }
+    if (problem.reason() == Reason.DATA_LIMIT_EXCEEDED) {
+      return OversizedStorage.withSpec(observed).pods().keySet().stream()
+          .allMatch(pod -> RackTopology.of(observed).isSurplus(pod));
     }
     List<ServiceFault> faults =
         observed.aerospike().service().faults().stream()

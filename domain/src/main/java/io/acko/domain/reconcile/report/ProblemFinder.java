@@ -7,6 +7,7 @@ import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.state.storage.ClusterPvcs;
+import io.acko.domain.state.storage.OversizedStorage;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterPhase;
@@ -59,6 +60,7 @@ final class ProblemFinder {
     all.addAll(notes(input, health));
     all.addAll(DeletedPvcProblems.of(input));
     all.addAll(failedExpansions(input.observed()));
+    oversizedStorage(input.inEffect()).ifPresent(all::add);
     all.addAll(ignoredRestarts(input.observed()));
     // A change that is under way may move the replicas.
     if (next.phase().equals(Optional.of(ClusterPhase.COMPLETED))) {
@@ -173,6 +175,19 @@ final class ProblemFinder {
                   + String.join(", ", health.revisionPending())));
     }
     return notes;
+  }
+
+  /** The subject names the pods in which no server can start. */
+  static Optional<Problem> oversizedStorage(ObservedCluster observed) {
+    OversizedStorage oversized = OversizedStorage.now(observed);
+    return oversized
+        .obstacle(observed.spec().size())
+        .map(
+            obstacle ->
+                new Problem(
+                    Reason.DATA_LIMIT_EXCEEDED,
+                    String.join(", ", oversized.pods().keySet()),
+                    obstacle.after("After a stop, ")));
   }
 
   private static List<Problem> failedExpansions(ObservedCluster observed) {

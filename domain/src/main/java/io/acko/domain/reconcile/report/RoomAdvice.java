@@ -38,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +48,9 @@ import java.util.stream.Stream;
  * <p>The advice is the first of these that is possible: more pods on the present Kubernetes nodes,
  * larger sizes, or more Kubernetes nodes. If the operator cannot see the nodes, the user must
  * choose.
+ *
+ * <p>While writes are rejected, ending that comes before ample room. If fewer pods than that let
+ * writes resume, they are the first step, and the remaining warning advises the second.
  */
 final class RoomAdvice {
 
@@ -86,13 +90,14 @@ final class RoomAdvice {
    * change, because the usage is inexact while partitions migrate. Pods that cannot be scheduled
    * are no such room.
    */
-  static boolean isInSpec(ObservedCluster observed, String namespace) {
+  static boolean isInSpec(ObservedCluster observed, Problem problem) {
+    String namespace = problem.subject();
     return of(observed)
         .map(
             advice ->
                 !isScaleUpStuck(observed)
                     && advice.addsRoom(namespace)
-                    && advice.endsBreaches(namespace))
+                    && (advice.endsBreaches(namespace) || advice.addsPodsAgainst(problem)))
         .orElseGet(
             () ->
                 raisedLimits(observed).stream()
@@ -178,6 +183,21 @@ final class RoomAdvice {
         .noneMatch(usage -> usage.namespace().equals(namespace));
   }
 
+  /** Returns whether the pods that the spec adds let the rejected writes resume. */
+  private boolean addsPodsAgainst(Problem problem) {
+    return problem.is(Category.STOP_WRITES)
+        && !settled
+        && acceptsWrites(Math.min(observed.spec().size(), ClusterSpec.MAX_SIZE), List.of(problem));
+  }
+
+  private boolean acceptsWrites(int size, List<Problem> outages) {
+    Set<String> names = outages.stream().map(Problem::subject).collect(Collectors.toSet());
+    boolean needsBlocks =
+        outages.stream().anyMatch(one -> one.reason() == Reason.OUT_OF_FREE_BLOCKS);
+    return new Headroom(expected(names).with(specifiedNodes()), names)
+        .acceptsWritesWith(size, needsBlocks);
+  }
+
   /** Returns the layout that the cluster has once the spec is applied. */
   private Layout specified() {
     return specifiedNodes().withSize(Math.clamp(observed.spec().size(), 1, ClusterSpec.MAX_SIZE));
@@ -223,7 +243,10 @@ final class RoomAdvice {
             && lacking.stream().anyMatch(one -> one.reason() == Reason.SET_QUOTA);
     Headroom headroom = new Headroom(cluster, names);
     // A quota is a limit that the user has chosen, and no reason to add machines.
-    Optional<Advice> edit = onlyQuotas ? withoutMorePods(headroom) : edits(headroom);
+    Optional<Advice> edit =
+        onlyQuotas
+            ? withoutMorePods(headroom)
+            : firstStep(headroom, lacking).or(() -> edits(headroom));
     return edit.map(advice -> advice.or(problem.advice().lastResorts()));
   }
 
@@ -263,6 +286,57 @@ final class RoomAdvice {
                                     || !storage.fullSets().isEmpty()));
   }
 
+  /**
+   * Returns the scale-up that ends an outage, although it gives less than ample room. It is empty
+   * if there is no outage, or if one edit gives ample room as soon and without harm.
+   */
+  private Optional<Advice> firstStep(Headroom headroom, List<Problem> lacking) {
+    List<Problem> outages = lacking.stream().filter(one -> one.is(Category.STOP_WRITES)).toList();
+    boolean hasNodesForAll =
+        room.isKnown() && headroom.size().filter(size -> room.missingNodes(size) == 0).isPresent();
+    if (outages.isEmpty() || hasNodesForAll) {
+      return Optional.empty();
+    }
+    Optional<Integer> fewest =
+        IntStream.rangeClosed(observed.spec().size() + 1, ClusterSpec.MAX_SIZE)
+            .filter(size -> acceptsWrites(size, outages))
+            .boxed()
+            .findFirst();
+    if (fewest.isEmpty()) {
+      return Optional.empty();
+    }
+    int size = fewest.get();
+    if (!room.isKnown()) {
+      return podsCanShareNodes() && headroom.size().isPresent()
+          ? Optional.empty()
+          : Optional.of(offerBoth(size, headroom));
+    }
+    if (room.missingNodes(size) == 0) {
+      return Optional.of(resumeWrites(room.largestSizeUpTo(ClusterSpec.MAX_SIZE)));
+    }
+    Optional<Advice> restarts =
+        possibleSizes(headroom, measured)
+            .map(sizes -> enlarge(sizes, headroom, observed.spec().size()));
+    if (restarts.isEmpty()) {
+      return Optional.of(resumeWrites(size));
+    }
+    return restarts
+        .filter(_ -> undoesDeletes(headroom) && !canTurnOnRefill(headroom))
+        .map(
+            harmful ->
+                resumeWrites(size)
+                    .or(
+                        new LastResort(
+                            "without another Kubernetes node, " + harmful.action(),
+                            harmful.command(),
+                            LastResort.DELETES_RETURN)));
+  }
+
+  private Advice resumeWrites(int size) {
+    return addPods(size)
+        .after("first let writes resume, and then follow the status for further room: ");
+  }
+
   private Optional<Advice> edits(Headroom headroom) {
     return headroom.size().map(size -> bestOf(size, headroom)).or(() -> withoutMorePods(headroom));
   }
@@ -271,7 +345,9 @@ final class RoomAdvice {
   private Optional<Advice> withoutMorePods(Headroom headroom) {
     return possibleSizes(headroom, measured)
         .map(sizes -> enlarge(sizes, headroom, observed.spec().size()))
-        .or(() -> headroom.settings().map(sizes -> Advice.of(sizes.text())));
+        .or(
+            () ->
+                headroom.settings().map(sizes -> Advice.of(sizes.text() + aboutDeletes(headroom))));
   }
 
   /** Chooses between a cluster of this size and larger sizes for the present pods. */
@@ -390,7 +466,7 @@ final class RoomAdvice {
       patch.set(patch.spec(), "size", JsonValue.of(size));
     }
     Optional<String> patched = SizesPatch.addTo(patch, observed, sizes);
-    if (returnsRecords(headroom) && canTurnOnRefill()) {
+    if (returnsRecords(headroom) && canTurnOnRefill(headroom)) {
 
       JsonValue refill = JsonValue.of("Refill");
       patch
@@ -402,7 +478,8 @@ final class RoomAdvice {
                   patch.set(patch.spec(), "lifecycle", JsonObject.of("onPlannedRestart", refill)));
     }
 
-    String end = returnsRecords(headroom) ? againstReturningRecords() : aboutDeletes(headroom);
+    String end =
+        returnsRecords(headroom) ? againstReturningRecords(headroom) : aboutDeletes(headroom);
     if (patched.isEmpty()) {
       return Advice.of(start + sizes.text() + end);
     }
@@ -428,7 +505,7 @@ final class RoomAdvice {
           resize(size));
     }
 
-    String sideEffect = returnsRecords ? againstReturningRecords() : aboutDeletes(headroom);
+    String sideEffect = returnsRecords ? againstReturningRecords(headroom) : aboutDeletes(headroom);
     String action =
         settings
             .map(
@@ -449,35 +526,50 @@ final class RoomAdvice {
 
   /** Returns a warning if the restarts for larger sizes would undo known deletes. */
   private String aboutDeletes(Headroom headroom) {
-    DeleteHistory history = observed.storedState().disruption().deletes();
-    boolean undoesDeletes =
-        headroom.needsRestart()
-            && !observed.spec().lifecycle().refillsOnRestart()
-            && headroom.namespaces().stream()
-                .anyMatch(name -> DeletedRecords.wouldReturn(observed, history, name));
-    if (!undoesDeletes) {
+    if (!undoesDeletes(headroom)) {
       return "";
     }
     return LastResort.ALTHOUGH_DELETES_RETURN
-        + (canTurnOnRefill()
+        + (canTurnOnRefill(headroom)
             ? " unless you also set spec.lifecycle.onPlannedRestart to Refill"
             : "");
   }
 
-  private boolean canTurnOnRefill() {
-    return !observed.spec().lifecycle().refillsOnRestart()
-        && measured.layout().holdsAllReplicasWithout(1);
+  private boolean undoesDeletes(Headroom headroom) {
+    DeleteHistory history = observed.storedState().disruption().deletes();
+    return headroom.needsRestart()
+        && !refills(headroom)
+        && headroom.namespaces().stream()
+            .anyMatch(name -> DeletedRecords.wouldReturn(observed, history, name));
+  }
+
+  private boolean refills(Headroom headroom) {
+    return observed.spec().lifecycle().refillsOnRestart() && allowsRefill(headroom);
+  }
+
+  private boolean canTurnOnRefill(Headroom headroom) {
+    return !observed.spec().lifecycle().refillsOnRestart() && allowsRefill(headroom);
+  }
+
+  /** The operator skips a requested refill if the other nodes are full. */
+  private boolean allowsRefill(Headroom headroom) {
+    return measured.layout().holdsAllReplicasWithout(1)
+        && measured.layout().nodes().stream()
+            .allMatch(
+                node ->
+                    headroom.namespaces().stream()
+                        .allMatch(name -> measured.allowsRefill(List.of(node.pod()), name)));
   }
 
   /**
    * Each restarted pod would give its deleted records to the pods that still have the small
    * storage. The rollout would then wait for room halfway, unless the pods restart empty.
    */
-  private String againstReturningRecords() {
-    if (observed.spec().lifecycle().refillsOnRestart()) {
+  private String againstReturningRecords(Headroom headroom) {
+    if (refills(headroom)) {
       return "";
     }
-    return canTurnOnRefill()
+    return canTurnOnRefill(headroom)
         ? ", and in the same edit set spec.lifecycle.onPlannedRestart to Refill, so that the restarts bring no more deleted records back"
         : ", although its restarts bring more deleted records back";
   }

@@ -4,6 +4,7 @@ import io.acko.domain.aerospike.diff.ExpectedConfig;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.capacity.Limit;
+import io.acko.domain.capacity.NamespaceLimits;
 import io.acko.domain.failure.Advice;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
@@ -37,6 +38,10 @@ import java.util.stream.Collectors;
  */
 final class ServiceProblems {
   private static final int MAX_DIFFERENCES = 10;
+
+  /** A little less than the fraction of the limit at which the warning of a full node ends. */
+  private static final double LEAST_NEARLY_FULL = 0.7;
+
   private static final String END_PAUSE =
       "set the values that you changed by hand back with asinfo -v set-config; keep migrate-threads 0 out of the spec, because it stops all migrations";
 
@@ -232,9 +237,20 @@ final class ServiceProblems {
     if (reason == Reason.INDEXES_NEARLY_FULL) {
       return fullest.map(storage -> new Problem(reason, name, start + storage.describeIndexes()));
     }
+    // The warning outlasts the absence of the full pod, and the others' figure would contradict it.
+    if (status.usedPercent() < status.limitPercent() * LEAST_NEARLY_FULL) {
+      return Optional.empty();
+    }
+    boolean isLimitedByBlocks =
+        fullest
+            .filter(one -> status.limitPercent() < NamespaceLimits.of(one).configuredPercent())
+            .isPresent();
     String usage =
-        "%d%% of its storage is used, and the limit is %d%%"
-            .formatted(status.usedPercent(), status.limitPercent());
+        "%d%% of its storage is used, and the limit is %d%%%s"
+            .formatted(
+                status.usedPercent(),
+                status.limitPercent(),
+                isLimitedByBlocks ? ", because the server reserves the other blocks" : "");
     return Optional.of(new Problem(reason, name, start + usage));
   }
 

@@ -37,8 +37,8 @@ class InvariantsTest {
   @CsvSource({
     "restart, MEMBER, AS_SPECIFIED,"
         + PLANNED
-        + " DELETES_KEPT TARGET_READY HOLD_PREPARED REPLICATION_FACTOR_UNCHANGED RESTART_EFFECTIVE",
-    "pod eviction, MEMBER, WITH_VOLUMES," + OTHER_COPIES + " HOLD_PREPARED",
+        + " BELOW_DATA_LIMIT DELETES_KEPT TARGET_READY HOLD_PREPARED REPLICATION_FACTOR_UNCHANGED RESTART_EFFECTIVE",
+    "pod eviction, MEMBER, WITH_VOLUMES," + OTHER_COPIES + " HOLD_PREPARED BELOW_DATA_LIMIT",
     "removal of a member, MEMBER, NEVER," + REMOVAL,
     "removal of an unready pod, UNREADY_POD, NEVER," + REMOVAL + " STATE_KNOWN",
     "removal of an empty pod, NOTHING, NEVER," + CURRENT_SPEC + " NO_OTHER_DISRUPTION",
@@ -56,7 +56,7 @@ class InvariantsTest {
     "hibernation, MEMBER, ON_RESUME,"
         + CURRENT_SPEC
         + ROOM
-        + " MIN_TWO_NODES NO_OTHER_DISRUPTION DATA_PERSISTED METADATA_PERSISTED"
+        + " MIN_TWO_NODES NO_OTHER_DISRUPTION DATA_PERSISTED METADATA_PERSISTED BELOW_DATA_LIMIT"
   })
   void disruptionNeedsAStableClusterAndItsOwnChecks(
       String name, Stops stops, Returns returns, String checks) {

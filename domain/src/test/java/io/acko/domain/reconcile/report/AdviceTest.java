@@ -83,7 +83,7 @@ class AdviceTest {
             + "|is being applied",
         "DATA_USED_PCT|" + FULL + "|size: 5, paused: true|acko resume demo",
         "DATA_USED_PCT|" + FULL + "|size: 9|PermanentError holds it up",
-        "DATA_USED_PCT|stop_writes=true data_used_pct=96|size: 4|set data-size to",
+        "DATA_USED_PCT|stop_writes=true data_used_pct=96|size: 4|raise spec.size to 5",
         "NEARLY_FULL|data_used_pct=60|" + MEMORY + "64Gi}}}}|raise spec.size to",
         "CONNECTIONS_REFUSED|"
             + CONNECTIONS

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.failure.Advice;
+import io.acko.domain.failure.LastResort;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.UnwatchedResources;
@@ -19,6 +20,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the advice for a full namespace if the operator can see the Kubernetes nodes. */
 class RoomAdviceTest {
@@ -41,8 +43,9 @@ class RoomAdviceTest {
       delimiter = '|',
       value = {
         "8|true|raise spec.size to \\d, which restarts no pod: kubectl patch .*",
-        "4|true|.* no room for .*, so set filesize to \\d+M and the size of volume data to \\dGi \\(if .*\\), .*--type=json .*",
-        "4|false|provide \\d more Kubernetes nodes .*, and raise spec.size to .*"
+        "4|true|first let writes resume, .*: raise spec.size to 4, which restarts no pod: kubectl patch .*",
+        "3|true|.* no room for .*, so set filesize to \\d+M and the size of volume data to \\dGi \\(if .*\\), .*--type=json .*",
+        "3|false|first .*: provide 1 more Kubernetes node .*, and raise spec.size to 4, .*"
       })
   void advisesTheOneEditThatIsPossible(int machines, boolean canRestart, String advice) {
     start(ON_PVC).withRoomFor(machines, PLENTY);
@@ -77,7 +80,64 @@ class RoomAdviceTest {
         .contains("storage-engine/data-size", "limits/memory", "requests/memory");
 
     cluster.withRoomFor(3, /* spareMemoryBytes= */ 0);
-    assertThat(report(FULL).action()).startsWith("provide");
+    assertThat(report(FULL).action()).contains("provide 1 more Kubernetes node");
+  }
+
+  @Test
+  void awaitsThePodThatLetsWritesResume() {
+    // Only the blocks that are reserved for defragmentation are free, and the new pod frees none.
+    String full =
+        "storage-engine.filesize=268435456 "
+            + FULL_FILE.replace("free_wblocks=30", "free_wblocks=8");
+    start(withFile("256M", "1Gi")).withAgents().withRoomFor(4, PLENTY).reconcile();
+    assertThat(report(full).action()).contains("raise spec.size to 4");
+
+    cluster.withUnappliedSpec(with(cluster.spec(), "size: 4"));
+
+    assertThat(report(full)).isEqualTo(Advice.AWAIT_CHANGE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 4", "4, 6"})
+  void addsAsManyPodsAsFreeABlock(int pods, int needed) {
+    cluster = TestCluster.stable(with(TestCluster.spec(pods), withFile("256M", "1Gi")));
+    cluster.withRoomFor(pods + 1, PLENTY).reconcile();
+    cluster
+        .reporting("namespace/test/storage-engine.filesize", "268435456")
+        .reporting("namespace/test/storage-engine.file[0]", "/opt/aerospike/data/a")
+        .reporting("namespace/test/storage-engine.file[0].free_wblocks", "8")
+        .reporting("namespace/test/data_used_pct", "69")
+        .reporting("namespace/test/client_write_error", "50");
+
+    cluster.later(Duration.ofMinutes(1)).reconcile();
+
+    assertThat(cluster.status().problem(Reason.OUT_OF_FREE_BLOCKS).orElseThrow().advice().action())
+        .contains("raise spec.size to " + needed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ", lifecycle: {onPlannedRestart: Refill}"})
+  void restartsThatUndoDeletesAreALastResortEvenWithRefill(String refill) {
+    start(ON_PVC + refill).withPvcs().withAgents().withRoomFor(3, PLENTY);
+    report(FULL_FILE + " client_delete_success=500");
+
+    Advice advice = report(FULL_FILE);
+
+    assertThat(advice.action()).contains("provide 1 more Kubernetes node", "spec.size to 4");
+    assertThat(advice.lastResorts().getFirst().step()).contains("set filesize to");
+    assertThat(advice.lastResorts().getFirst().cost()).isEqualTo(LastResort.DELETES_RETURN);
+  }
+
+  @Test
+  void namesThePvcsThatDoNotGrow() {
+    start(withFile("1G", "2Gi")).withPvcs().withAgents().withRoomFor(3, PLENTY);
+    report("storage-engine.filesize=1073741824 " + FULL_FILE);
+    cluster.withUnappliedSpec(with(cluster.spec(), withFile("3G", "4Gi")));
+    assertThat(reportWithOldPvcs()).isEqualTo(Advice.AWAIT_CHANGE);
+    assertThat(reportWithOldPvcs()).isEqualTo(Advice.AWAIT_CHANGE);
+
+    assertThat(reportWithOldPvcs().action())
+        .contains("no progress", "has 2Gi of 4Gi", "revert the size and the filesize");
   }
 
   @Test
@@ -104,7 +164,7 @@ class RoomAdviceTest {
 
     assertThat(report(FULL, Duration.ofSeconds(20))).isEqualTo(Advice.AWAIT_CHANGE);
     assertThat(report(FULL, Duration.ofSeconds(20))).isEqualTo(Advice.AWAIT_CHANGE);
-    assertThat(report(FULL).action()).startsWith("set data-size");
+    assertThat(report(FULL).action()).contains("raise spec.size to 8");
   }
 
   @Test
@@ -155,6 +215,18 @@ class RoomAdviceTest {
     }
 
     assertThat(refusals).hasSize(1);
+  }
+
+  private Advice reportWithOldPvcs() {
+    cluster.withPvcs();
+    return report(FULL_FILE, Duration.ofSeconds(30));
+  }
+
+  private static String withFile(String file, String volume) {
+    return ON_PVC
+        .replace("/data", "/opt/aerospike/data")
+        .replace("1Gi", volume)
+        .replace("filesize: 1G", "filesize: " + file);
   }
 
   private TestCluster start(String fields) {

@@ -106,6 +106,21 @@ class FullNamespaceTest {
     assertThat(adviceUntil(this::isHealthy)).allMatch(advice -> advice.action().startsWith("wait"));
   }
 
+  @Test
+  @Tag("full")
+  void oneSpareMachineEndsTheOutageWithoutARestart() {
+    startOn(4, /* pvcs= */ true);
+    fillTo(72);
+    List<String> before = cluster.podUids();
+
+    cluster.follow(firstAdvice());
+    cluster.await(() -> stopWrites().isEmpty());
+
+    assertThat(cluster.podUids()).hasSize(4).containsAll(before);
+    cluster.await(() -> !firstAdvice().awaitsChange());
+    assertThat(firstAdvice().action()).contains("set filesize to");
+  }
+
   @ParameterizedTest
   @Tag("full")
   @ValueSource(ints = {3, 4})

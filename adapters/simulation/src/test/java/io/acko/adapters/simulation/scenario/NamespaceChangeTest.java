@@ -11,6 +11,7 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,6 +41,26 @@ class NamespaceChangeTest {
     assertHealthy();
     assertThat(more.client().acknowledged()).isGreaterThan(40);
     assertThat(more.client().lost()).isEmpty();
+  }
+
+  /** After the second restart, the records no longer fit on the pods that have the namespace. */
+  @Test
+  @Tag("full")
+  void removesFilledNamespaceAfterConsent() {
+    cluster.withTimeout(Duration.ofHours(1));
+    cluster.spec().size(5).pvcs(true);
+    cluster.startOperator();
+    want("test", "more");
+    cluster.awaitReady();
+    BulkFill.to(cluster.env(), 45, Duration.ofSeconds(10));
+    load.begin();
+    want("test");
+    cluster.await(() -> cluster.status().problem(Reason.SPEC_WOULD_LOSE_DATA).isPresent());
+
+    cluster.acceptDataLoss("more");
+
+    cluster.await(() -> !cluster.status().namespaces().containsKey("more"));
+    assertHealthy();
   }
 
   @Test

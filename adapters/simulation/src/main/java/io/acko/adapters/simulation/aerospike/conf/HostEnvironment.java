@@ -33,6 +33,11 @@ public interface HostEnvironment {
     return true;
   }
 
+  /** Returns the size of a raw device, which counts against the limit of Community Edition. */
+  default long deviceBytes(String path) {
+    return 1L << 30;
+  }
+
   /** Returns whether a configured device is actually a regular file. */
   default boolean isRegularFile(String path) {
     return false;

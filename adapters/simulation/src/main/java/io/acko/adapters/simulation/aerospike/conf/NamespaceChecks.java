@@ -6,6 +6,7 @@ import java.util.List;
 /** The startup checks of server 8.1.2 for namespaces and their storage. */
 final class NamespaceChecks {
   private static final BigInteger LIMIT = BigInteger.valueOf(640).shiftLeft(30);
+  private static final long DEVICE_LIMIT = 2L << 40;
   private static final long DEFAULT_REPLICATION = 2;
 
   private final ConfBlock namespace;
@@ -62,13 +63,17 @@ final class NamespaceChecks {
    * twice its replication factor, and the sum must not exceed 640 GiB. With a replication factor of
    * 2, for example, this allows 2,560 GiB of storage.
    */
-  static void limit(List<ConfBlock> namespaces) throws ConfRejectedException {
+  static void limit(List<ConfBlock> namespaces, HostEnvironment host) throws ConfRejectedException {
     BigInteger sum = BigInteger.ZERO;
     for (ConfBlock namespace : namespaces) {
       ConfBlock engine = namespace.block("storage-engine");
       BigInteger files =
           size(engine, "filesize").multiply(BigInteger.valueOf(engine.values("file").size()));
-      BigInteger whole = size(engine, "data-size").add(files);
+      long devices =
+          engine.values("device").stream()
+              .mapToLong(line -> Math.min(host.deviceBytes(line.split(" ", -1)[0]), DEVICE_LIMIT))
+              .sum();
+      BigInteger whole = size(engine, "data-size").add(files).add(BigInteger.valueOf(devices));
       long factor = namespace.number("replication-factor", DEFAULT_REPLICATION);
       sum = sum.add(whole.divide(BigInteger.valueOf(2 * factor)));
     }

@@ -32,7 +32,7 @@ final class StartupChecks {
     for (ConfBlock namespace : root.all("namespace")) {
       new NamespaceChecks(namespace, host).all();
     }
-    NamespaceChecks.limit(root.all("namespace"));
+    NamespaceChecks.limit(root.all("namespace"), host);
     directories(service);
     network();
     bestPractices(service);

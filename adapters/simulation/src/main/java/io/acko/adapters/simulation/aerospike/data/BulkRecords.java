@@ -24,6 +24,7 @@ public final class BulkRecords {
   private final Profile profile;
   private final Map<String, Map<NodeId, Integer>> placements = new TreeMap<>();
   private long evicted;
+  private boolean truncated;
 
   /** The dead records per partition that a cold start has loaded again; see {@link #dead}. */
   private long returned;
@@ -54,7 +55,7 @@ public final class BulkRecords {
 
   /** Returns the live records per partition. */
   public long live() {
-    return profile.permanent() + profile.expiring() + returned - evicted;
+    return truncated ? 0 : profile.permanent() + profile.expiring() + returned - evicted;
   }
 
   /**
@@ -90,6 +91,11 @@ public final class BulkRecords {
     Placement placement = new Placement(nodes);
     return placements.computeIfAbsent(
         placement.succession() + "/" + replicas, _ -> placement.held(PARTITIONS, replicas));
+  }
+
+  /** Removes all records. Unlike stored records, they do not return in a cold start. */
+  void truncate() {
+    truncated = true;
   }
 
   void evict(long cutoffMillis) {

@@ -52,6 +52,17 @@ public final class BulkShare {
         + Math.round((partitions * bulk.live() - recordsAtRebalance) * table.progress());
   }
 
+  /** Returns whether the migrations have yet to bring this node records, which need blocks. */
+  boolean awaitsRecords() {
+    return records() < partitions * bulk.live();
+  }
+
+  /** Removes all records, as the truncation of the namespace does on every node. */
+  void truncate() {
+    bulk.truncate();
+    recordsAtRebalance = 0;
+  }
+
   /** Returns the evicted records that still occupy blocks. */
   public long dead() {
     return bulk.dead() * partitionsWithDead;

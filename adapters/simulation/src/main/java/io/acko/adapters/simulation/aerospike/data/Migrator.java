@@ -143,8 +143,9 @@ public final class Migrator {
     NodeMigrations receiver = migrationsOf(migration.to().node().id());
     // A node without free blocks acknowledges no new record, so the sender retransmits it.
     if (migration.to().node().isOutOfBlocks(migration.to().namespace())
-        && migration.partition().copyOf(migration.from()).size()
-            > migration.partition().copyOf(migration.to()).size()) {
+        && (migration.to().bulk().awaitsRecords()
+            || migration.partition().copyOf(migration.from()).size()
+                > migration.partition().copyOf(migration.to()).size())) {
       time.at(time.now() + FULL_RETRY_MILLIS, () -> offer(migration));
       return;
     }

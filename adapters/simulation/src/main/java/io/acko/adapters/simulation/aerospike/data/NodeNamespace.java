@@ -232,6 +232,9 @@ public final class NodeNamespace {
    */
   public void truncate(String set, long mark) {
     truncationMarks.put(set, mark);
+    if (set.isEmpty() && mark > 0) {
+      bulk.truncate();
+    }
     for (PartitionReplica copy : copies) {
       copy.removeIf(this::isTruncated);
     }

@@ -157,6 +157,22 @@ class StartupErrorTest {
   }
 
   @Test
+  void rawDevicesCountAgainstTheCommunityLimit() {
+    String text =
+        GOOD.replace("memory {\n    data-size 512M", "device {\n device /dev/a\n device /dev/b");
+    HostEnvironment large =
+        new HostEnvironment() {
+          @Override
+          public long deviceBytes(String path) {
+            return 1536L << 30;
+          }
+        };
+
+    assertThat(rejection(text)).isEqualTo("starts");
+    assertThat(rejection(text, large)).isEqualTo("Community Edition limit exceeded (1)");
+  }
+
+  @Test
   void communityLimitDependsOnSizeAndReplicationFactor() {
     assertThat(rejection(GOOD.replace("512M", "2560G"))).isEqualTo("starts");
     assertThat(rejection(GOOD.replace("512M", "2562G")))
