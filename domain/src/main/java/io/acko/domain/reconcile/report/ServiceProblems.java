@@ -129,7 +129,9 @@ final class ServiceProblems {
   }
 
   private static boolean areSameWarnings(List<Problem> stored, List<Problem> current) {
+    // The advice to wait for a change must give way to the next step once that change has ended.
     return stored.size() == current.size()
+        && stored.stream().noneMatch(one -> one.advice().awaitsChange())
         && current.stream()
             .allMatch(one -> one.is(Category.CAPACITY) && stored.stream().anyMatch(one::isSameAs));
   }
