@@ -65,6 +65,8 @@ public final class SurplusScript {
                   CLUSTER_CHANGE.toSeconds(),
                   "STALL_SECONDS",
                   STALL_TIMEOUT.toSeconds(),
+                  "SCRIPT_VARIABLE",
+                  VARIABLE,
                   "COUNTS_FILE",
                   PersistedKey.TIMEOUT_COUNTS.key(),
                   "WAITING_FILE",

@@ -1,7 +1,7 @@
 # A replica applies a delete without comparing times (replica_write.c). If the delete arrives after
 # the next write of its key, only the master has that record. The master counts such deletes, because
 # they time out or are sent again. It then keeps its records at its next start, which fills the replica.
-declare -A counts=() late_at=() write_deleted_at=() unnoted=() witness_before=()
+declare -A counts=() late_at=() write_deleted_at=() unnoted=() witness_before=() was_connected=()
 changed_at=0
 # The note is beside each file, because an edit can change their order.
 has_late_deletes() {
@@ -32,24 +32,31 @@ has_new_late_deletes() {
   has_risen '_delete_timeout|_delete_repl_write' || [[ $late ]]
 }
 # Fails at the first other server that does not show this server's cluster within a second.
-do_all_members_respond() (
+do_all_members_respond() {
+  local name host
   while read -r name host _; do
     [[ $name == mesh-seed-address-port && $host != "$POD_NAME".* ]] || continue
-    ask "$host" 1 && [[ $key == "$seen" ]] || return
+    timeout 1 bash -c "$__SCRIPT_VARIABLE__" is-member "$host" "$seen" || return
   done < /configmap/aerospike.conf
-)
+}
 # The note is written at once, because the pod can stop at any moment.
 check_late_deletes() {
-  local witness
-  if ! has_new_late_deletes; then
-    # The timeouts have ended although no member has left, so the note must stay.
-    if is_recent "${late_at[$namespace]}" && do_all_members_respond; then late_at[$namespace]=; fi
-  elif ! is_recent "$changed_at" && ! has_late_deletes; then
-    read_witness "$first"
-    witness_before[$namespace]=$witness late_at[$namespace]=$SECONDS unnoted[$namespace]=1
+  local witness is_quiet=1
+  if has_new_late_deletes; then
+    is_quiet=
+    if ! is_recent "$changed_at" && ! has_late_deletes; then
+      read_witness "$first"
+      witness_before[$namespace]=$witness late_at[$namespace]=$SECONDS unnoted[$namespace]=1
+      was_connected[$namespace]=
+    fi
   fi
-  [[ ${unnoted[$namespace]} ]] || return 0
-  store_beside_each_file "$POD_NAME $seen late-deletes" && unnoted[$namespace]=
+  if [[ ${unnoted[$namespace]} ]] && store_beside_each_file "$POD_NAME $seen late-deletes"; then
+    unnoted[$namespace]=
+  fi
+  is_recent "${late_at[$namespace]}" && do_all_members_respond || return 0
+  was_connected[$namespace]=1
+  # A member that is stopping still responds for a moment, so the timeouts must have ended too.
+  if [[ $is_quiet ]]; then late_at[$namespace]=; fi
 }
 save_counts() {
   local key
@@ -65,6 +72,7 @@ check_last_deletes() {
 # Deletes also time out just before a member leaves or this server is cut off. Those are harmless,
 # because the server that has missed them is filled again.
 withdraw_late_deletes() {
+  if [[ ! $value =~ $formed && ${was_connected[$namespace]} ]]; then late_at[$namespace]=; fi
   is_recent "${late_at[$namespace]}" || return 0
   late_at[$namespace]='' unnoted[$namespace]='' can_write_alone[$namespace]=''
   store_beside_each_file '' && store_witness "${witness_before[$namespace]}"

@@ -15,6 +15,7 @@
 #   last-check      Notes a late delete of the last moment, just before the server gets its SIGTERM.
 #   decide          Waits for the proof, empties the files, and lists the emptied namespaces.
 #   describe HOST   Prints the state of one server.
+#   is-member HOST KEY   Succeeds if that server is in the cluster with that key.
 __INFO_FUNCTION__
 __LOCK_FUNCTION__
 __ERASE_FUNCTIONS__
@@ -94,10 +95,10 @@ describe() {
   fi
   echo "$id $size $key $generation $uptime $minimum $progress $state$replicated"
 }
-# ask HOST [SECONDS]: sets the variables that describe prints. A connection attempt can hang.
+# ask HOST: sets the variables that describe prints. A connection attempt can hang.
 ask() {
   read -r id size key generation uptime minimum progress state replicated \
-    < <(timeout "${2:-__QUERY_SECONDS__}" bash -c "$__SCRIPT_VARIABLE__" describe "$1" 2>/dev/null)
+    < <(timeout __QUERY_SECONDS__ bash -c "$__SCRIPT_VARIABLE__" describe "$1" 2>/dev/null)
 }
 
 # The data files or raw devices by namespace, with their shadows.
@@ -354,7 +355,12 @@ read_offer() {
   if [[ $offered =~ ^"$POD_NAME "([0-9A-F]+) ]]; then offered_key=${BASH_REMATCH[1]}; fi
 }
 
-if [[ $0 == describe ]]; then describe "$1"; exit; fi
+case $0 in
+  describe) describe "$1"; exit ;;
+  is-member)
+    connect "$1" "$__SERVICE_PORT_VARIABLE__" && info cluster-stable:ignore-migrations=true && [[ $value == "$2" ]]
+    exit ;;
+esac
 read_files
 [[ ${files[*]} == */* ]] || exit 0
 case $0 in

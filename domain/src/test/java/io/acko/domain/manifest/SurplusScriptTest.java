@@ -508,6 +508,27 @@ class SurplusScriptTest {
     assertThat(decide()).isEqualTo("empty");
   }
 
+  @Test
+  @Tag("full")
+  void lateDeleteJustBeforeTheServerIsCutOffKeepsItsNote() throws Exception {
+    // Without a quiet round, only the responses of the others show that the cut came later.
+    edit = script -> WITHOUT_RECENT_CHANGE.apply(script).replace("is_quiet=1", "is_quiet=");
+    Process watch = start("watch");
+    try {
+      awaitWitness(true);
+      nodes.getFirst().set("client_delete_timeout=1");
+      awaitWitness(false);
+      nodes.getFirst().awaitRounds(2);
+      nodes.getFirst().set("cluster-stable=ERROR::unstable-cluster");
+      nodes.getFirst().awaitRounds(2);
+    } finally {
+      stop(watch);
+    }
+    nodes.forEach(node -> node.set(WITHOUT_POD));
+
+    assertThat(decide()).isEqualTo("keeps");
+  }
+
   private void awaitWitness(boolean exists) throws InterruptedException {
     while (storedWitness().contains("127.0.0.3") != exists) {
       Thread.sleep(POLL_INTERVAL);
