@@ -183,7 +183,7 @@ class DisruptionGuardPropertiesTest {
 
   /**
    * Shows that every check can fail. The exceptions are covered by the guard, rolling restart, lost
-   * pod, stop-writes, hold, refill and mutating admission tests.
+   * pod, stop-writes, hold, refill, data limit and mutating admission tests.
    */
   @Test
   @Tag("full")
@@ -220,6 +220,7 @@ class DisruptionGuardPropertiesTest {
             SafetyCheck.ENOUGH_NODES,
             SafetyCheck.OTHERS_HOLD_RECORDS,
             SafetyCheck.DELETES_KEPT,
+            SafetyCheck.BELOW_DATA_LIMIT,
             SafetyCheck.HOLD_PREPARED);
   }
 

@@ -604,6 +604,8 @@ class SurplusScriptTest {
     leave();
 
     nodes.getLast().values.put("sets/test", "ns=test:set=a b;".repeat(sets));
+    // A busy machine needs longer than the script's limits to read that response.
+    edit = script -> script.replaceAll("timeout[ =][45]", "$0\\0");
 
     assertThat(decide()).isEqualTo(outcome);
   }

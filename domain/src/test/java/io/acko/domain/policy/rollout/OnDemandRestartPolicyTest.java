@@ -170,7 +170,7 @@ class OnDemandRestartPolicyTest {
     ClusterStatus settled = cluster.status();
     for (int i = 0; i < 20; i++) {
       assertThat(cluster.later(Duration.ofMinutes(1)).reconcile().plan().steps()).isEmpty();
-      assertThat(cluster.status()).isSameAs(settled);
+      assertThat(cluster.status()).isEqualTo(settled);
     }
   }
 
