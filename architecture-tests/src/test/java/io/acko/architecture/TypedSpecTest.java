@@ -28,6 +28,7 @@ class TypedSpecTest {
           Map.entry("PodSpecHash", "hashes the fields as they are written"),
           Map.entry("StatusCalculator", "stores the spec as status.appliedSpec"),
           Map.entry("RestartHistory", "names the fields that differ from status.appliedSpec"),
+          Map.entry("RejectedFields", "searches the spec for a value that the API server rejects"),
           Map.entry("RejectedSpec", "finds the rejected field and its value in status.appliedSpec"),
           Map.entry("SpecPatch", "prints a patch with the paths that the user wrote"),
           Map.entry("RenderedManifests", "renders the spec without its paused field"),

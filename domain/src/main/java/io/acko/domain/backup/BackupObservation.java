@@ -82,8 +82,7 @@ public record BackupObservation(
           case BackupResource.Restore restore -> restore.spec().job();
           case BackupResource.Schedule schedule -> schedule.spec().backup().job();
         };
-    JsonObject spec = JsonObject.of("job", settings.document());
-    return Optional.of(RejectedFields.withSource(spec, job, failure));
+    return Optional.of(RejectedFields.ofJob(settings, job, failure));
   }
 
   Optional<BackupResource.Backup> backupNamed(String name) {

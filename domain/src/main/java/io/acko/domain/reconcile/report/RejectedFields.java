@@ -1,20 +1,21 @@
 package io.acko.domain.reconcile.report;
 
-import io.acko.domain.json.JsonPrinter;
-import java.util.Comparator;
 import io.acko.domain.admission.ImmutableFieldEdits;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.failure.SentField;
 import io.acko.domain.json.FieldPath;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.SuccessorPod;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.BackupJobSettings;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -49,6 +50,11 @@ public final class RejectedFields {
     return failure;
   }
 
+  /** Like {@link #withSource}, for the Job of a backup, a restore or a schedule. */
+  public static Failure ofJob(BackupJobSettings settings, JsonObject job, Failure failure) {
+    return withSource(JsonObject.of("job", settings.document()), job, failure);
+  }
+
   /** Adds the source of the first rejected field to the message, if the spec has that field. */
   public static Failure withSource(JsonObject spec, JsonObject sent, Failure failure) {
     if (failure.reason() != FailureReason.REJECTED_BY_API_SERVER || source(failure).isPresent()) {
@@ -73,12 +79,19 @@ public final class RejectedFields {
         .orElse(failure);
   }
 
-  /** If a path fits several list items, one whose value is quoted comes first, and one without the field last. */
+  /**
+   * If a path fits several list items, one whose value is quoted comes first, and one without the
+   * field last.
+   */
   private static Stream<SentField> candidates(JsonObject body, String path, Failure failure) {
     return SentField.find(body, path).stream()
         .sorted(
             Comparator.comparingInt(
-                field -> field.value().map(value -> failure.message().contains(JsonPrinter.print(value)) ? 0 : 1).orElse(2)));
+                field ->
+                    field
+                        .value()
+                        .map(value -> failure.message().contains(JsonPrinter.print(value)) ? 0 : 1)
+                        .orElse(2)));
   }
 
   /** Returns the path that {@link #withSource} has added to a message. */
