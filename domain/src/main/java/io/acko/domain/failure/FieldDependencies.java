@@ -64,7 +64,9 @@ final class FieldDependencies {
               field ->
                   Stream.concat(Stream.of(field.map()), field.list().maps().stream())
                       .anyMatch(one -> sources(one) > 1)),
-          when("unsupported pod version", field -> !Set.of("", "v1").contains(field.sibling("apiVersion"))),
+          when(
+              "unsupported pod version",
+              field -> !Set.of("", "v1").contains(field.sibling("apiVersion"))),
           // Probes and hooks
           when(
               "must specify a handler type",

@@ -1,12 +1,12 @@
 package io.acko.domain.admission.rules;
 
-import io.acko.domain.json.Quantity;
 import static io.acko.domain.admission.rules.FieldCheck.ifField;
 import static io.acko.domain.admission.rules.FieldCheck.ifNotAtLeast;
 import static io.acko.domain.admission.rules.FieldCheck.ifNotOneOf;
 import static io.acko.domain.admission.rules.FieldCheck.ifText;
 import static io.acko.domain.admission.rules.FieldCheck.ifTrue;
 
+import io.acko.domain.json.Quantity;
 import io.acko.domain.spec.PodSettings.ManagementPolicy;
 import java.util.List;
 import java.util.Set;
