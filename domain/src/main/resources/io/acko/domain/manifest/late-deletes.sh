@@ -2,7 +2,7 @@
 # the next write of its key, only the master has that record. The master counts such deletes, because
 # they time out or are sent again. It then keeps its records at its next start, which fills the replica.
 declare -A counts=() late_at=() write_deleted_at=() unnoted=() witness_before=() was_connected=()
-changed_at=0
+changed_at=0 seen_size=0
 # The note is beside each file, because an edit can change their order.
 has_late_deletes() {
   local path
@@ -31,13 +31,16 @@ has_new_late_deletes() {
     is_recent "${write_deleted_at[$namespace]}" && late=1
   has_risen '_delete_timeout|_delete_repl_write' || [[ $late ]]
 }
-# Fails at the first other server that does not show this server's cluster within a second.
+# Returns whether each other member shows this server's cluster within a second.
 do_all_members_respond() {
-  local name host
-  while read -r name host _; do
-    [[ $name == mesh-seed-address-port && $host != "$POD_NAME".* ]] || continue
-    timeout 1 bash -c "$__SCRIPT_VARIABLE__" is-member "$host" "$seen" || return
-  done < /configmap/aerospike.conf
+  local name host members
+  mapfile -t members < <(
+    while read -r name host _; do
+      [[ $name == mesh-seed-address-port && $host != "$POD_NAME".* ]] || continue
+      timeout 1 bash -c "$__SCRIPT_VARIABLE__" is-member "$host" "$seen" && echo "$host" &
+    done < /configmap/aerospike.conf
+  )
+  ((${#members[@]} >= seen_size - 1))
 }
 # The note is written at once, because the pod can stop at any moment.
 check_late_deletes() {
@@ -70,9 +73,9 @@ check_last_deletes() {
   info "namespace/$namespace" && has_new_late_deletes && store_beside_each_file "$POD_NAME 0 late-deletes"
 }
 # Deletes also time out just before a member leaves or this server is cut off. Those are harmless,
-# because the server that has missed them is filled again.
+# because the server that has missed them is filled again. $size is that of the new cluster, or 0.
 withdraw_late_deletes() {
-  if [[ ! $value =~ $formed && ${was_connected[$namespace]} ]]; then late_at[$namespace]=; fi
+  if ((size > seen_size)) || [[ $size == 0 && ${was_connected[$namespace]} ]]; then late_at[$namespace]=; fi
   is_recent "${late_at[$namespace]}" || return 0
   late_at[$namespace]='' unnoted[$namespace]='' can_write_alone[$namespace]=''
   store_beside_each_file '' && store_witness "${witness_before[$namespace]}"

@@ -175,7 +175,7 @@ check_acknowledgements() {
 sync_files() { (sleep 2; for path in $paths; do sync "$path"; done) 3>&- & }
 unmark() { for path in $paths; do rm -f -- "$path"__EMPTIED_SUFFIX__; done; }
 watch() {
-  local minimum noted='' synced='' attempts=1
+  local minimum key size noted='' synced='' attempts=1
   local -A can_write_alone=()
   connect_locally || return
   # The server opens its port after it has written the headers of its files.
@@ -184,12 +184,13 @@ watch() {
     [[ $minimum == "$noted" ]] || { echo "$minimum" > __LAST_MINIMUM_FILE__ && noted=$minimum; }
     info cluster-stable:ignore-migrations=true || return
     if [[ $value != "$seen" ]]; then
-      changed_at=$SECONDS
+      changed_at=$SECONDS key=$value size=0
+      [[ ! $key =~ $formed ]] || { info statistics && get size cluster_size; } || return
       each_namespace withdraw_late_deletes
       # A server without a cluster accepts no new writes, so its witness stays.
-      if [[ $value =~ $formed ]]; then
-        each_namespace leave_cluster "$seen" "$value"
-        seen=$value attempts=1
+      if [[ $key =~ $formed ]]; then
+        each_namespace leave_cluster "$seen" "$key"
+        seen=$key seen_size=$size attempts=1
       fi
     fi
     each_namespace check_acknowledgements

@@ -529,6 +529,26 @@ class SurplusScriptTest {
     assertThat(decide()).isEqualTo("keeps");
   }
 
+  @ParameterizedTest
+  @CsvSource({"4, true", "2, false"})
+  @Tag("full")
+  void onlyADepartureExplainsALateDelete(int size, boolean isNoted) throws Exception {
+    edit = WITHOUT_RECENT_CHANGE;
+    Process watch = start("watch");
+    try {
+      awaitWitness(true);
+      nodes.getLast().set("silent=true");
+      nodes.getFirst().set("client_delete_timeout=1");
+      awaitWitness(false);
+      nodes.getFirst().set("cluster_size=" + size + ";cluster_key=B0");
+      nodes.getFirst().awaitRounds(2);
+    } finally {
+      stop(watch);
+    }
+
+    assertThat(storedWitness().contains("late-deletes")).isEqualTo(isNoted);
+  }
+
   private void awaitWitness(boolean exists) throws InterruptedException {
     while (storedWitness().contains("127.0.0.3") != exists) {
       Thread.sleep(POLL_INTERVAL);
