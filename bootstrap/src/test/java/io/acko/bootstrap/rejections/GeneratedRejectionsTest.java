@@ -63,6 +63,8 @@ class GeneratedRejectionsTest {
   @BeforeAll
   void connect(ControlPlane controlPlane) {
     client = controlPlane.newClient();
+    // An apply with a wrong type is answered with 500, which fabric8 would retry for a minute.
+    client.getConfiguration().setRequestRetryBackoffLimit(0);
     api = new RestClient(client, Duration.ofSeconds(30));
     JsonObject namespace = Doc.of("{metadata: {name: " + NAMESPACE + "}}");
     assertThat(api.create(new ApiPath("/api/v1/namespaces"), namespace))
