@@ -4,6 +4,8 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.json.Quantity;
 import java.math.BigDecimal;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -147,10 +149,23 @@ public record Volume(
     return containsPath(mount(), file);
   }
 
-  /** Returns whether a path is the directory itself or inside it. */
-  public static boolean containsPath(String directory, String file) {
+  /** Returns whether a path is the directory itself or inside it. A ".." can lead out of it. */
+  public static boolean containsPath(String directory, String path) {
+    String file = path.contains("/..") ? resolved(path) : path;
     return !directory.isEmpty()
         && (file.equals(directory)
             || file.startsWith(directory.equals("/") ? "/" : directory + "/"));
+  }
+
+  private static String resolved(String path) {
+    Deque<String> names = new ArrayDeque<>();
+    for (String name : path.split("/")) {
+      switch (name) {
+        case "", "." -> {}
+        case ".." -> names.pollLast();
+        default -> names.addLast(name);
+      }
+    }
+    return (path.startsWith("/") ? "/" : "") + String.join("/", names);
   }
 }
