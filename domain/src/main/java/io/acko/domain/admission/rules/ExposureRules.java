@@ -35,7 +35,7 @@ final class ExposureRules {
               "{} makes the pods reachable from outside Kubernetes, but "
                   + CLIENTS
                   + " has no IPv4 ipBlock",
-              "add {ipBlock: {cidr: RANGE}} for the clients (0.0.0.0/0 admits everyone), and {podSelector: {}} for the pods of this Kubernetes namespace",
+              "add {ipBlock: {cidr: RANGE}} for the clients (0.0.0.0/0 admits everyone), and {podSelector: { }} for the pods of this Kubernetes namespace",
               input -> requiresRanges(input) ? podServiceWithoutRanges(input) : Stream.empty()),
           ValidationRule.warning(
               "external-access-open",
