@@ -24,13 +24,6 @@ import java.util.Objects;
  * <p>The commands get no environment, and connect only to a port of this process, which hangs up.
  */
 final class ClassArchiveTraining {
-  private static final String KUBECONFIG =
-      """
-      current-context: training
-      contexts: [{name: training, context: {cluster: training}}]
-      clusters: [{name: training, cluster: {server: "https://127.0.0.1:%s"}}]
-      """;
-
   private ClassArchiveTraining() {}
 
   /** Takes a directory for temporary files. */
@@ -48,7 +41,14 @@ final class ClassArchiveTraining {
     try (ServerSocket server = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"))) {
       Thread.ofPlatform().daemon().start(() -> hangUp(server));
       Path kubeconfig = folder.resolve("kubeconfig");
-      Files.writeString(kubeconfig, KUBECONFIG.formatted(server.getLocalPort()));
+      Files.writeString(
+          kubeconfig,
+          """
+          current-context: training
+          contexts: [{name: training, context: {cluster: training}}]
+          clusters: [{name: training, cluster: {server: "https://127.0.0.1:%s"}}]
+          """
+              .formatted(server.getLocalPort()));
       return List.of(
           execute("", "--help"),
           execute("", "__complete", "--", "status", "--na"),
