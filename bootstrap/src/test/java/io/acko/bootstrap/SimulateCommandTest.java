@@ -123,7 +123,8 @@ class SimulateCommandTest {
         new CliRunner().withStdin(manifest).run("simulate", "-", "--fill", "0");
 
     assertThat(result.code()).isEqualTo(6);
-    assertThat(result.out().replaceAll("\\s+", " "))
+    // The footer cites a guide whose title has one of these words.
+    assertThat(result.out().replaceAll("\\s+", " ").replace("Use the command line", ""))
         .contains("drain 0% WAITS", "has replication factor 1")
         .doesNotContain("command", "to accept", "accept the", "→");
   }
