@@ -176,6 +176,7 @@ class OperatorUpgradeTest {
                       .inNamespace(space)
                       .list()
                       .getItems(),
+                  rig.client.network().v1().networkPolicies().inNamespace(space).list().getItems(),
                   rig.client.persistentVolumeClaims().inNamespace(space).list().getItems(),
                   rig.client.apps().statefulSets().inNamespace(space).list().getItems(),
                   rig.client.pods().inNamespace(space).list().getItems())

@@ -37,7 +37,7 @@ public enum Reason implements ApiEnum {
       "RecentWritesMayBeLost",
       Category.DATA_LOSS,
       "all servers that hold some of the records were killed together, before they had flushed their last writes, or a pod lost its storage before a restarted pod had caught up; this is reported for 24 hours",
-      "repeat or check the writes from a few seconds before the first failure until the last one, whose times the Events show; this report ends after 24 hours"),
+      "repeat or check the writes from a few seconds before the first failure until the last one, whose times the Events show; if the cluster was migrating, older records that had just moved can be missing too, so compare the counts with a backup; this report ends after 24 hours"),
   CLUSTER_INCOMPLETE(
       "ClusterIncomplete",
       Category.DATA_UNAVAILABLE,
