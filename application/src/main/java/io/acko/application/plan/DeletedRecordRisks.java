@@ -135,9 +135,15 @@ public final class DeletedRecordRisks {
     DeleteHistory history = facts.operatorState().disruption().deletes();
     LifecycleSettings lifecycle = resource.spec().lifecycle();
     String deletes = simulated ? "may have had deletes or truncations" : HAS_DELETES;
-    return DeletedRecords.inOldFiles(
-            before, resource.spec(), resource.names(), facts.operatorState().operation())
-        .stream()
+    List<String> inOldFiles =
+        DeletedRecords.inOldFiles(
+            before, resource.spec(), resource.names(), facts.operatorState().operation());
+    Stream<String> notRefilled =
+        stored(resource.spec(), resource.names()).stream()
+            .filter(_ -> resource.spec().requestsRefill())
+            .filter(name -> SurplusNamespaces.commitsOnMaster(facts, name));
+    return Stream.concat(inOldFiles.stream(), notRefilled)
+        .distinct()
         .filter(name -> !lifecycle.keepsOnRestart() && !lifecycle.cacheNamespaces().contains(name))
         .filter(name -> simulated || history.isKnownIn(name))
         .flatMap(

@@ -6,6 +6,7 @@ import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.MissingWrites;
 import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.facts.SurplusNamespaces;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ClusterResource;
@@ -98,6 +99,7 @@ public final class PlannedRefills {
         !context.effect().endsStall()
             && context.targets().size() == 1
             && stored.stream().allMatch(name -> mayEmpty(context, name))
+            && stored.stream().noneMatch(name -> SurplusNamespaces.commitsOnMaster(context, name))
             && stored.stream().noneMatch(name -> new MissingWrites(context, name).needProtection());
     return Optional.of(
         new RefillPlan(

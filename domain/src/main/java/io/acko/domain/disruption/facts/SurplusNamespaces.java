@@ -184,8 +184,11 @@ public final class SurplusNamespaces {
         .anyMatch(threshold -> threshold > 0 && withCopies >= threshold);
   }
 
-  /** An administrator can change the setting at run time. The script tests it too. */
-  private static boolean commitsOnMaster(SafetyContext facts, String namespace) {
+  /**
+   * Returns whether a running server acknowledges every write before it has a second copy. An
+   * administrator can change the setting at run time. The script tests it too.
+   */
+  public static boolean commitsOnMaster(SafetyContext facts, String namespace) {
     return facts.nodes().stream()
         .anyMatch(node -> CommitLevel.is(node.service().config(), namespace, CommitLevel.MASTER));
   }

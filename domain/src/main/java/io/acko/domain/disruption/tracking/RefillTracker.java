@@ -109,7 +109,8 @@ public final class RefillTracker {
       return Optional.of(
           refill.abandoned(
               "the other nodes could not hold all replicas of its records, which needs more pods"
-                  + " than replicas, each with room and complete data"));
+                  + " than replicas, each with room and complete data, and no"
+                  + " write-commit-level-override of master"));
     }
     // The operator sees the restart late. While it was not watching, the old server may have been
     // isolated and accepted writes that no other node has.

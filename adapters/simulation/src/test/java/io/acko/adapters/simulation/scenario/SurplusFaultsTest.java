@@ -106,6 +106,23 @@ class SurplusFaultsTest {
   }
 
   @Test
+  void refillKeepsTheWritesThatOnlyTheMasterHasCommitted() {
+    cluster.spec().namespaceParameters(JsonObject.of("write-commit-level-override", "master"));
+    start();
+    write(0, "old");
+    cluster.advance(OBSERVED);
+
+    mesh().loseLargePackets(cluster.env().aerospike().server(key(1)).orElseThrow(), true);
+    List<Integer> acknowledged = write(1, "new");
+    cluster.advance(FLUSHED);
+    mesh().loseLargePackets(cluster.env().aerospike().server(key(1)).orElseThrow(), false);
+    cluster.edit(spec -> spec.refillOperation("a", PODS.get(1))).advance(RESTARTED);
+
+    assertAllAreNew(acknowledged);
+    assertThat(cluster.events("RefillAbandoned")).isNotEmpty();
+  }
+
+  @Test
   void deleteAfterAnEmptyStartThatTheOperatorHasMissedMarksThatPod() {
     start();
     cluster.writeRecords(RECORDS).advance(OBSERVED);
