@@ -82,6 +82,10 @@ public final class ConfigRejections {
           new Row(
               critical("as") + "[\\w ]+ '([^']+)' is not set up properly: (No such file|Not a dir)",
               Surroundings::isInImage),
+          // write_pidfile in as.c
+          new Row(
+              critical("as") + "failed to open pid file (\\S+): (No such file|Not a dir|Is a dir)",
+              Surroundings::isInImage),
           // A log file in log.c, with ENOENT, EACCES, ENOTDIR, EISDIR or EROFS.
           new Row(
               critical("misc") + "can't open (\\S+): (2|13|20|21|30) ", Surroundings::isInImage));
@@ -106,7 +110,8 @@ public final class ConfigRejections {
   private record Surroundings(ObservedPod pod, ObservedCluster observed, Rack rack) {
     /**
      * Returns whether the spec fixes this bind address. An address that comes from a host name may
-     * be an outdated DNS record.
+     * be an outdated DNS record. A Kubernetes node can still get the address, such as a floating
+     * one, and so can an interface from Multus.
      */
     boolean bindsTo(String ip) {
       ClusterSpec spec = observed.spec();
@@ -116,7 +121,9 @@ public final class ConfigRejections {
           .stream()
           .flatMap(Surroundings::bindAddresses)
           .anyMatch(
-              one -> one.equals(ip) || (one.equals("MY_NODE_IP") && !spec.pod().hostNetwork()));
+              one ->
+                  (one.equals(ip) && hasFixedInterfaces())
+                      || (one.equals("MY_NODE_IP") && !spec.pod().hostNetwork()));
     }
 
     private static Stream<String> bindAddresses(ConfBlock network) {

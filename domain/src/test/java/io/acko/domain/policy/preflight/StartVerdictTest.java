@@ -61,6 +61,7 @@ class StartVerdictTest {
         "(misc): (log.c:321) can't configure > 8 log sinks",
         "(misc): (daemon.c:68) insufficient privileges to switch user to 0",
         "(misc): (log.c:428) can't open /none/a.log: 2 (No such file or directory)",
+        "(as): (as.c:539) failed to open pid file /none/asd.pid: No such file or directory",
         "(as): (as.c:562) work directory '/none' is not set up properly: No such file or directory",
         "(hardware): (hardware.c:1907) auto-pinning requires binding the service to network interfaces; \"any\" isn't a network interface"
       })
@@ -82,6 +83,7 @@ class StartVerdictTest {
         "(socket): (socket.c:1636) Error while creating epoll instance: 23 (File table overflow)",
         "(misc): (daemon.c:142) capset: Operation not permitted",
         "(misc): (log.c:428) can't open /a.log: 116 (Stale file handle)",
+        "(as): (as.c:539) failed to open pid file /tmp/asd.pid: Too many open files in system",
         "(as): (as.c:562) work directory '/w' is not set up properly: Transport endpoint is not connected",
         "(fabric): (fabric.c:397) error creating fabric published endpoint list",
         "(hb): (hb.c:5465) error initializing mesh published address list",
@@ -130,6 +132,19 @@ class StartVerdictTest {
   @CsvSource({"192.0.2.1, PERMANENT", "MY_NODE_IP, PERMANENT", "db.example, TRANSIENT"})
   void bindAddressThatThePodLacksIsPermanentIfTheSpecFixesIt(String address, FailureKind kind) {
     assertVerdict(kind, binding("service", address), NOT_BOUND + NO_SOCKET);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{hostNetwork: true}",
+        "{metadata: {annotations: {\"k8s.v1.cni.cncf.io/networks\": fast}}}"
+      })
+  void fixedBindAddressIsTransientIfThePodCanGetIt(String podSpec) {
+    assertVerdict(
+        FailureKind.TRANSIENT,
+        "{podSpec: " + podSpec + ", aerospikeConfig: {network: {service: {address: 192.0.2.1}}}}",
+        NOT_BOUND + NO_SOCKET);
   }
 
   @Test
