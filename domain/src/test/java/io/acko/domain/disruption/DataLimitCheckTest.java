@@ -57,6 +57,20 @@ class DataLimitCheckTest {
   }
 
   @Test
+  void keepsSuchAPodWhileARackWithFilesReplacesIt() {
+    TestCluster cluster = withDevices(3, 2, "1536Gi");
+    cluster.reconcile();
+    cluster.reconcile();
+    JsonObject files = TestCluster.spec(3).document();
+
+    cluster.withUnappliedSpec(
+        ClusterSpec.read(files.overlaidBy(Doc.of("{rackConfig: {racks: [{id: 1}]}}"))));
+
+    assertThat(OversizedStorage.now(setCapacity(cluster, "1536Gi").observed()).pods())
+        .containsKey(TARGET);
+  }
+
+  @Test
   void refusesTheDrainOfASinglePod() {
     assertThat(new EvictionChecks(withDevices(1, 1, "1Ti").safety()).evictableMembers(1)).isZero();
   }

@@ -70,7 +70,14 @@ public record OversizedStorage(SortedMap<String, CommunityDataLimit> pods) {
     SortedMap<String, CommunityDataLimit> pods = new TreeMap<>();
     for (RackStatefulSet set : RackTopology.of(observed).statefulSets()) {
       Rack rack = observed.resource().rack(set.id());
-      Storage storage = observed.spec().storageOf(rack);
+      // The pods of a removed rack keep their volumes, whatever the spec gives their successors.
+      Storage storage =
+          observed
+              .resource()
+              .appliedSpec()
+              .filter(_ -> observed.spec().rack(set.id()).isEmpty())
+              .orElse(observed.spec())
+              .storageOf(rack);
       // Without raw devices, validation has already checked the limit.
       if (storage.volumes().stream().noneMatch(one -> one.isBlock() || one.isHostPath())) {
         continue;
