@@ -1,6 +1,8 @@
 package io.acko.adapters.crd.yaml;
 
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -44,6 +46,9 @@ final class KubectlScalars extends JsonSchema {
     constructors.put(Tag.BOOL, node -> flag(text(node)));
     constructors.put(Tag.INT, node -> integer(digits(text(node)).toLowerCase(Locale.ROOT)));
     constructors.put(Tag.FLOAT, node -> Double.valueOf(digits(text(node))));
+    constructors.put(
+        Tag.BINARY,
+        node -> new String(Base64.getMimeDecoder().decode(text(node)), StandardCharsets.UTF_8));
     return constructors;
   }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.ConstructNode;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -104,8 +105,7 @@ public final class YamlCodec {
         Node document = documents.next();
         MergeKeys.expand(file, document);
         // A constructor retains its objects, so each document gets a new one.
-        Object plain =
-            new StandardConstructor(settings).constructSingleDocument(Optional.of(document));
+        Object plain = new KubectlTags(settings).constructSingleDocument(Optional.of(document));
         add(file, JsonConverter.read(plain), LineIndex.of(document), found);
       }
     } catch (MarkedYamlEngineException e) {
@@ -177,6 +177,25 @@ public final class YamlCodec {
             .build();
     String text = new Dump(settings, new BlockText(settings)).dumpToString(ordered);
     return "---\n" + text.replace(TAB_PLACEHOLDER, "\t");
+  }
+
+  /** Ignores an unknown tag, such as {@code !!timestamp}, as kubectl does. */
+  private static final class KubectlTags extends StandardConstructor {
+    KubectlTags(LoadSettings settings) {
+      super(settings);
+    }
+
+    @Override
+    protected Optional<ConstructNode> findConstructorFor(Node node) {
+      Tag plain =
+          switch (node.getNodeType()) {
+            case MAPPING -> Tag.MAP;
+            case SEQUENCE -> Tag.SEQ;
+            case SCALAR, ANCHOR -> Tag.STR;
+          };
+      return super.findConstructorFor(node)
+          .or(() -> Optional.ofNullable(tagConstructors.get(plain)));
+    }
   }
 
   /** Writes multi-line strings in block style, so that files in a ConfigMap are readable. */

@@ -178,6 +178,16 @@ class YamlCodecTest {
         .isEqualTo(YamlCodec.read("f", expected).getFirst().object());
   }
 
+  /** The expected values are the output of {@code kubectl label --local -o json}. */
+  @Test
+  void readsTagsAsKubectlDoes() throws InvalidYamlException {
+    String written = "v: [!!timestamp 2020-01-02, !!binary aGk=, !a 12, !b [1], !c {k: 1}]";
+    String expected = "v: ['2020-01-02', hi, '12', [1], {k: 1}]";
+
+    assertThat(YamlCodec.read("f", written).getFirst().object())
+        .isEqualTo(YamlCodec.read("f", expected).getFirst().object());
+  }
+
   @Test
   void quotesStringsThatKubectlWouldReadAsAnotherType() throws InvalidYamlException {
     String text = "---\na: 'no'\nb: '0644'\nc: 'True'\nd: 1.5\ne: 4G\n'on': true\n";
