@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -92,6 +93,70 @@ class SavedFilesTest {
     CliRunner.Result result = new CliRunner().withStdin(() -> endless).run(command, "-");
 
     assertRefused(List.of(result), 2, "<stdin> is larger than the limit of 16 MiB");
+  }
+
+  @Test
+  void importNamesStandardInput() {
+    assertThat(new CliRunner().withStdin("a {").run("import", "-").err()).startsWith("<stdin>: ");
+  }
+
+  @Test
+  void shortensAHugeValueInAnError() throws IOException {
+    assertThat(run("validate", "a: *" + "b".repeat(100_000), UTF_8))
+        .allSatisfy(
+            result ->
+                assertThat(result.err())
+                    .hasSizeLessThan(3000)
+                    .contains(":1:4: invalid YAML: found undefined alias", "check the keys"));
+  }
+
+  @Test
+  void listsOnlyTheFirstInvalidDocuments() throws IOException {
+    assertThat(run("validate", "{\"level\": \"info\"}\n".repeat(500), UTF_8))
+        .allSatisfy(
+            result -> assertThat(result.err()).hasLineCount(21).contains("500 documents in all"));
+  }
+
+  /** The time limit is far above the linear cost, and far below the quadratic one. */
+  @ParameterizedTest
+  @ValueSource(strings = {"  ", "      "})
+  @Timeout(60)
+  void reportsAnOversizedSpecWithOneError(String indent) throws IOException {
+    StringBuilder text = new StringBuilder(Files.readString(SAMPLE));
+    text.append("  headlessService:\n   metadata:\n    labels:\n      a: b\n");
+    for (int i = 0; i < 120_000; i++) {
+      text.append(indent).append("key").append(i).append(": x\n");
+    }
+
+    assertThat(new CliRunner().withStdin(text.toString()).run("validate", "-").out())
+        .contains("[resource-too-large]", "1 object: 1 error,");
+  }
+
+  @Test
+  void refusesLargeFilesWithASmallHeap() throws IOException, InterruptedException {
+    Path lines = Files.writeString(folder.resolve("lines"), "#\n".repeat(8_000_000) + "[");
+    Path group =
+        Files.writeString(
+            folder.resolve("group"),
+            "kind: AerospikeCluster\napiVersion: " + "a".repeat(8_000_000));
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    Process process =
+        new ProcessBuilder(
+                java,
+                "@bin/jvm.options",
+                "-Xmx256m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName(),
+                "validate",
+                lines.toString(),
+                group.toString())
+            .redirectErrorStream(true)
+            .start();
+
+    assertThat(new String(process.getInputStream().readAllBytes(), UTF_8))
+        .contains("lines:8000001:2: invalid YAML", "is not that of this operator");
+    assertThat(process.waitFor()).isEqualTo(2);
   }
 
   private static void assertRefused(List<CliRunner.Result> results, int code, String... parts) {

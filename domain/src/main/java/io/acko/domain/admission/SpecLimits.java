@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Limits the size of a spec, so that no rule and no policy does unbounded work. The limits are
@@ -58,7 +59,8 @@ public final class SpecLimits {
 
   /** Returns the spec with {@link #UNREADABLE} in place of the fields that exceed a limit. */
   public static JsonObject bounded(JsonObject spec) {
-    JsonObject result = spec;
+    TreeMap<String, JsonValue> result = new TreeMap<>(spec.entries());
+    boolean isCut = false;
     int remaining = MAX_VALUES;
     for (Map.Entry<String, JsonValue> field : spec.entries().entrySet()) {
       String name = field.getKey();
@@ -66,12 +68,14 @@ public final class SpecLimits {
       int size = excess.isPresent() ? 0 : size(field.getValue());
       if (excess.isPresent() || size > remaining) {
         String why = excess.orElse(name + " takes the spec beyond " + MAX_VALUES + " values");
-        result = result.without(name).with(UNREADABLE, JsonValue.of("spec." + why));
+        result.remove(name);
+        result.put(UNREADABLE, JsonValue.of("spec." + why));
+        isCut = true;
       } else {
         remaining -= size;
       }
     }
-    return result;
+    return isCut ? new JsonObject(result) : spec;
   }
 
   /**

@@ -81,7 +81,7 @@ public final class ImportCommand extends CliCommand {
             serverVersion.map(ImportCommand::version));
     String file = files.one();
     String text = InputFiles.text(file, env.input());
-    ConfSource source = ConfSource.of(file, text, options);
+    ConfSource source = ConfSource.of(InputFiles.label(file), text, options);
     return switch (ConfImport.of(source.text(), source.options())) {
       case Reading.Known<ConfImport>(var result) -> print(source, result);
       case Reading.Unknown<ConfImport>(String why) ->

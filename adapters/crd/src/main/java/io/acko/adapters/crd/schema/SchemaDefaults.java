@@ -5,6 +5,7 @@ import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Applies the CRD's defaults, as the API server does before it stores an object. */
 public final class SchemaDefaults {
@@ -40,9 +41,9 @@ public final class SchemaDefaults {
     }
     Optional<Schema> free = schema.values();
     if (free.isPresent()) {
-      for (var entry : map.entries().entrySet()) {
-        result = result.with(entry.getKey(), apply(free.get(), entry.getValue()));
-      }
+      TreeMap<String, JsonValue> fields = new TreeMap<>(result.entries());
+      map.entries().forEach((name, value) -> fields.put(name, apply(free.get(), value)));
+      return new JsonObject(fields);
     }
     return result;
   }

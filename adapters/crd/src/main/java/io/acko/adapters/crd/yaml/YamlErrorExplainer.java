@@ -1,7 +1,12 @@
 package io.acko.adapters.crd.yaml;
 
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
@@ -30,14 +35,15 @@ final class YamlErrorExplainer {
   }
 
   static String message(String file, String text, MarkedYamlEngineException error) {
-    List<String> lines = text.replace("\uFEFF", "").lines().toList();
     String problem = error.getProblem();
     Position stopped = Position.of(error.getProblemMark()).orElse(new Position(0, 0));
     Position context = Position.of(error.getContextMark()).orElse(stopped);
-    for (int line = 0; line <= stopped.line() && line < lines.size(); line++) {
-      boolean isAtError = line == context.line() || line >= stopped.line() - 1;
-      if (isAtError && UNQUOTED_PLACEHOLDER.matcher(lines.get(line)).lookingAt()) {
-        return new Position(line, lines.get(line).indexOf("{{")).format(file, UNRENDERED_TEMPLATE);
+    SortedMap<Integer, String> lines =
+        lines(text, List.of(context.line(), stopped.line() - 1, stopped.line()));
+    for (Map.Entry<Integer, String> line : lines.entrySet()) {
+      if (UNQUOTED_PLACEHOLDER.matcher(line.getValue()).lookingAt()) {
+        return new Position(line.getKey(), line.getValue().indexOf("{{"))
+            .format(file, UNRENDERED_TEMPLATE);
       }
     }
     if (problem.contains("(TAB)") || stopped.characterIn(lines) == '\t') {
@@ -78,6 +84,20 @@ final class YamlErrorExplainer {
                     error.getCodePoint() == 0 ? ", or save the file as UTF-8" : ""));
   }
 
+  /** Returns some lines by their number. All lines of a large file may not fit into the heap. */
+  private static SortedMap<Integer, String> lines(String text, List<Integer> numbers) {
+    SortedMap<Integer, String> found = new TreeMap<>();
+    Iterator<String> lines = text.lines().iterator();
+    int last = Collections.max(numbers);
+    for (int number = 0; number <= last && lines.hasNext(); number++) {
+      String line = lines.next();
+      if (numbers.contains(number)) {
+        found.put(number, line.replace("\uFEFF", ""));
+      }
+    }
+    return found;
+  }
+
   /** Line and column count from zero. */
   private record Position(int line, int column) {
     static Optional<Position> of(Optional<Mark> mark) {
@@ -85,10 +105,9 @@ final class YamlErrorExplainer {
     }
 
     /** Returns a space if the position is beyond the end of the line or the text. */
-    char characterIn(List<String> lines) {
-      return line < lines.size() && column < lines.get(line).length()
-          ? lines.get(line).charAt(column)
-          : ' ';
+    char characterIn(Map<Integer, String> lines) {
+      String text = lines.getOrDefault(line, "");
+      return column < text.length() ? text.charAt(column) : ' ';
     }
 
     String format(String file, String message) {

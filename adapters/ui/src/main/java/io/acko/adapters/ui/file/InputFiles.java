@@ -25,6 +25,7 @@ public record InputFiles(List<ParsedResource> objects, List<String> errors) {
   private static final String INPUT = "-";
   private static final String GROUP = "acko.io/";
   private static final int MAX_LISTED = 5;
+  private static final int MAX_ERRORS_PER_FILE = 20;
 
   private static final String KINDS =
       Stream.of(ValidatedResourceKind.values())
@@ -53,14 +54,21 @@ public record InputFiles(List<ParsedResource> objects, List<String> errors) {
     List<ParsedResource> objects = new ArrayList<>();
     List<String> unusable = new ArrayList<>();
     for (String name : names) {
+      List<String> errors = new ArrayList<>();
       try {
         for (ParsedResource one : documents(name, input)) {
           ForeignDocuments.error(one)
               .or(() -> kindError(one))
-              .ifPresentOrElse(unusable::add, () -> objects.add(one));
+              .ifPresentOrElse(errors::add, () -> objects.add(one));
         }
       } catch (UsageException bad) {
-        unusable.add(String.valueOf(bad.getMessage()));
+        errors.add(String.valueOf(bad.getMessage()));
+      }
+      errors.stream().limit(MAX_ERRORS_PER_FILE).forEach(unusable::add);
+      if (errors.size() > MAX_ERRORS_PER_FILE) {
+        unusable.add(
+            "%s: %s documents in all are invalid; check that it is the right file"
+                .formatted(label(name), errors.size()));
       }
     }
     return new InputFiles(objects, unusable);
@@ -81,7 +89,8 @@ public record InputFiles(List<ParsedResource> objects, List<String> errors) {
     }
   }
 
-  private static String label(String name) {
+  /** Returns the name of a file for messages. */
+  public static String label(String name) {
     return name.equals(INPUT) ? "<stdin>" : name;
   }
 

@@ -28,7 +28,7 @@ final class MisspelledGroup {
   }
 
   private static boolean isMisspelled(ParsedResource given) {
-    String group = given.apiVersion().split("/", -1)[0];
+    String group = given.apiVersion().split("/", 2)[0];
     // Aerospike's own operator has kinds with the same names. Its resources are not misspelled, and
     // changing their apiVersion would not make them valid.
     boolean isVendor = group.equals("aerospike.com") || group.equals("asdb.aerospike.com");
@@ -37,7 +37,7 @@ final class MisspelledGroup {
     }
     return resemblesOurGroup(group)
         || Stream.of(ValidatedResourceKind.values())
-            .anyMatch(kind -> edits(given.kind(), kind.text()) <= MAX_EDITS);
+            .anyMatch(kind -> isWithin(MAX_EDITS, given.kind(), kind.text()));
   }
 
   /**
@@ -47,10 +47,13 @@ final class MisspelledGroup {
    */
   private static boolean resemblesOurGroup(String group) {
     boolean hasOnlyOurLetters = group.chars().allMatch(letter -> GROUP.indexOf(letter) >= 0);
-    return edits(group, GROUP) <= (hasOnlyOurLetters ? MAX_EDITS : 1);
+    return isWithin(hasOnlyOurLetters ? MAX_EDITS : 1, group, GROUP);
   }
 
-  private static int edits(String one, String other) {
-    return NameSuggestions.distance(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
+  private static boolean isWithin(int edits, String one, String other) {
+    // The lengths come first, because the distance of a huge text needs too much memory.
+    return Math.abs(one.length() - other.length()) <= edits
+        && NameSuggestions.distance(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT))
+            <= edits;
   }
 }

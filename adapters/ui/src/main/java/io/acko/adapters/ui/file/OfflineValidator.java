@@ -9,6 +9,7 @@ import io.acko.application.usecase.AdmitResource;
 import io.acko.domain.admission.AdmissionOperation;
 import io.acko.domain.admission.AdmissionRequest;
 import io.acko.domain.admission.AdmissionResult;
+import io.acko.domain.admission.SpecLimits;
 import io.acko.domain.admission.rules.KubernetesNameFormat;
 import io.acko.domain.admission.rules.ValidatedResourceKind;
 import io.acko.domain.failure.ReadResult;
@@ -17,9 +18,11 @@ import io.acko.domain.json.ApiEnum;
 import io.acko.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -63,19 +66,26 @@ public final class OfflineValidator {
       problems.addAll(denied.findings());
     }
     problems.addAll(result.warnings());
-    List<ValidationFinding> stored =
-        before
-            .map(object -> SchemaValidator.of(CustomResourceDefinitions.of(kind), object))
-            .orElse(List.of());
+    if (SpecLimits.violation(request.after().map("spec")).isPresent()) {
+      // Admission has reported that. The schema could add a finding for each of its values.
+      return new ValidationResult(given, problems);
+    }
+    Set<ValidationFinding> stored =
+        new HashSet<>(
+            before
+                .map(object -> SchemaValidator.of(CustomResourceDefinitions.of(kind), object))
+                .orElse(List.of()));
+    Set<String> withWarning = new HashSet<>();
+    Set<String> withError = new HashSet<>();
+    for (ValidationFinding problem : problems) {
+      (problem.isError() ? withError : withWarning).add(problem.path());
+    }
     for (ValidationFinding violation :
         SchemaValidator.of(CustomResourceDefinitions.of(kind), given.object())) {
       // Skip a schema violation if its field already has an error. If the field has only a warning,
       // skip the violation only if the stored object has the same violation.
-      boolean reported =
-          problems.stream()
-              .filter(problem -> problem.path().equals(violation.path()))
-              .anyMatch(problem -> problem.isError() || stored.contains(violation));
-      if (!reported) {
+      boolean isTolerated = withWarning.contains(violation.path()) && stored.contains(violation);
+      if (!isTolerated && withError.add(violation.path())) {
         problems.add(violation);
       }
     }
