@@ -16,6 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests when deleted records are reported. */
@@ -178,6 +179,28 @@ class DeleteTrackerTest {
     restartWith(original, startsEmpty);
 
     assertThat(report().isEmpty()).isEqualTo(startsEmpty);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false", "false, false", "false, true"})
+  void returnOfARemovedNamespaceIsReportedUnlessThePodStartsEmpty(
+      boolean isDeletedBefore, boolean startsEmpty) {
+    ClusterSpec original = cluster.spec();
+    String replaced =
+        "{aerospikeConfig: {namespaces: [{name: more, storage-engine: {type: memory, data-size: 1G}}]}}";
+    delete("demo-0-0", isDeletedBefore ? 1 : 0);
+    cluster.withSpec(PersistentClusters.edited(original, replaced)).addPod(POD, 0, "A1");
+    cluster.joined("B1").reporting(FILE, "f").reporting(PersistentClusters.MIGRATIONS, "7");
+    cluster.pod(POD).responses().namespace("more", 1).set("namespaces", "more");
+    cluster.withHistoryUpdated();
+    cluster.pod("demo-0-0").responses().set(DELETES, isDeletedBefore ? "0" : "1");
+    cluster.withHistoryUpdated();
+    assertThat(report()).isEmpty();
+
+    restartWith(original, startsEmpty);
+
+    assertThat(report().map(DeleteHistory.Report::pods))
+        .isEqualTo(startsEmpty ? Optional.empty() : Optional.of(List.of(POD)));
   }
 
   private void restartWith(ClusterSpec spec, boolean startsEmpty) {

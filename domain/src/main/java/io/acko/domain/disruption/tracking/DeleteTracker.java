@@ -189,13 +189,26 @@ final class DeleteTracker {
             .sum();
   }
 
-  /** Includes the pods that are away, unless they are known to have no files. */
+  /**
+   * Includes the pods that are away, unless they are known to have no files. A pod that runs
+   * without the namespace counts too, because it finds its old files if the removal is reverted.
+   */
   private List<String> podsWithFiles() {
-    return Stream.concat(
-            servers.keySet().stream(),
-            records.history().stores().keySet().stream()
-                .filter(pod -> facts.node(pod).known().isEmpty()))
-        .toList();
+    List<String> pods = new ArrayList<>(servers.keySet());
+    records.history().stores().keySet().stream()
+        .filter(pod -> facts.node(pod).known().isEmpty())
+        .forEach(pods::add);
+    if (!servers.isEmpty()) {
+      facts.observed().pods().stream()
+          .map(ObservedPod::name)
+          .filter(this::lacksNamespace)
+          .forEach(pods::add);
+    }
+    return pods;
+  }
+
+  private boolean lacksNamespace(String pod) {
+    return records.reports().podsThatMayHaveIt(List.of(pod)).isEmpty();
   }
 
   /**
@@ -232,7 +245,7 @@ final class DeleteTracker {
       // The kubelet can report the container later than the server responds.
       boolean lacksContainer = store.server().container().isEmpty();
       stores.put(name, lacksContainer ? store.withServer(serverOf(pod.get())) : store);
-    } else if (mayHaveUnusedFile(name, store)) {
+    } else if (lacksNamespace(name) || mayHaveUnusedFile(name, store)) {
       // A reverted edit returns to the old file, so the pod stays marked.
       if (servers.containsKey(name)
           && !SurplusRecords.hasStartedEmpty(facts.observed(), name, records.name())) {
