@@ -15,6 +15,7 @@ import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.EffectClassifier;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.facts.StalledMigrations;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.policy.ScaleDowns;
 import io.acko.domain.spec.ClusterSpec;
@@ -43,6 +44,8 @@ class StopWritesCheckTest {
        aerospikeConfig: {namespaces: [{name: test, replication-factor: 2,
          storage-engine: {type: device, file: /opt/aerospike/data/test.dat, filesize: 1073741824}}]}}
       """;
+  private static final String MORE_ON_PVC =
+      "{type: device, file: /opt/aerospike/data/more.dat, filesize: 1073741824}";
   private static final String REFILL =
       ON_PVC.replace("{storage:", "{lifecycle: {onPlannedRestart: Refill}, storage:");
 
@@ -334,6 +337,56 @@ class StopWritesCheckTest {
                 "storage-engine.stripe[0].free_wblocks=1 storage-engine.data-size=536870912"));
 
     assertThat(blockers(cluster.later(Duration.ofHours(1)))).contains(SafetyCheck.NO_MIGRATIONS);
+  }
+
+  @Test
+  void podThatLacksTheFullNamespaceRestartsOnceMigrationsHaveStalled() {
+    TestCluster cluster = migrating(withoutFullNamespace(MORE_ON_PVC));
+
+    assertThat(blockers(cluster)).contains(SafetyCheck.NO_MIGRATIONS);
+    assertThat(blockers(cluster.later(Duration.ofSeconds(30)))).isEmpty();
+    assertThat(StalledMigrations.needRoomWithoutRestart(cluster.safety())).isFalse();
+    assertThat(
+            blockers(
+                cluster, DisruptionRequest.restart(List.of(OTHER), RestartReason.MANUAL_RESTART)))
+        .contains(SafetyCheck.NO_MIGRATIONS, SafetyCheck.NO_STOP_WRITES);
+  }
+
+  @Test
+  void podThatLacksTheFullNamespaceWaitsForMigrationsIfItWouldLoseOtherRecords() {
+    TestCluster cluster = migrating(withoutFullNamespace("{type: memory, data-size: 1G}"));
+
+    assertThat(blockers(cluster.later(Duration.ofHours(1)))).contains(SafetyCheck.NO_MIGRATIONS);
+  }
+
+  @Test
+  void restartThatGivesAPodTheFullNamespaceAddsRoom() {
+    assertThat(blockers(withoutFullNamespace(MORE_ON_PVC))).isEmpty();
+  }
+
+  /**
+   * Returns a cluster whose target runs only namespace {@code more}, which has this storage engine.
+   * The spec also has {@code test}, for which the other pods have no free blocks.
+   */
+  private static TestCluster withoutFullNamespace(String engine) {
+    String more = "{name: more, replication-factor: 2, storage-engine: " + engine + "}";
+    TestCluster cluster =
+        running(
+            ON_PVC.replace("namespaces: [", "namespaces: [" + more + ", "),
+            OUT_OF_BLOCKS.replace("268435456", "1073741824") + " ns_cluster_size=2");
+    ClusterSpec both = cluster.spec();
+    ClusterSpec removed =
+        PersistentClusters.edited(both, "{aerospikeConfig: {namespaces: [" + more + "]}}");
+    cluster.withSpec(removed).addPod(TARGET, 0, TestCluster.KEY);
+    cluster.withSpec(both).status(cluster.status().withAppliedSpec(removed.document()));
+    for (String pod : cluster.podNames()) {
+      cluster
+          .pod(pod)
+          .responses()
+          .namespace("more", 3)
+          .set("namespaces", pod.equals(TARGET) ? "more" : "more;test");
+    }
+    return cluster.reporting("statistics/cluster_key", "B1").reporting("cluster-stable", "B1");
   }
 
   private static TestCluster migrating(TestCluster cluster) {

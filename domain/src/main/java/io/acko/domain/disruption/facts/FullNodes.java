@@ -88,6 +88,20 @@ public final class FullNodes {
         .anyMatch(node -> addsRoom(context, List.of(node), Node::limits));
   }
 
+  /**
+   * Returns whether the pod lacks a namespace that its restart gives it, such as one whose removal
+   * was reverted. The pod then takes its share of the records from the nodes that have them now.
+   */
+  static boolean getsNamespace(SafetyContext context, String pod, String namespace) {
+    return NamespacePresence.isInSpec(context, namespace)
+        && NamespacePresence.podsWithNamespace(context, List.of(pod), namespace).isEmpty();
+  }
+
+  private static boolean targetsGetNamespace(SafetyContext context, String namespace) {
+    return context.effect().returns() == Effect.Returns.AS_SPECIFIED
+        && context.targets().stream().anyMatch(pod -> getsNamespace(context, pod, namespace));
+  }
+
   private static List<Node> nodes(SafetyContext context) {
     List<Node> nodes = new ArrayList<>();
     for (String pod : context.members()) {
@@ -140,6 +154,7 @@ public final class FullNodes {
             node ->
                 raisesLimits(context, node, running.apply(node))
                     || addsMemory(context, node)
+                    || (node.isFull() && targetsGetNamespace(context, node.name()))
                     // A server reads the size of an expanded raw device only at startup.
                     || (node.storage().devices() > 0
                         && context

@@ -20,7 +20,8 @@ import java.util.Optional;
  *       equal does not help, and {@code recluster} is rejected. {@link #isStalled(ObservedCluster)}
  *       detects this stall.
  *   <li>A node without free storage blocks acknowledges no migrated records until it restarts with
- *       more storage. {@code endsWithRestartOf} detects this stall.
+ *       more storage, or until a pod that lacks the namespace starts with it and takes its share.
+ *       {@code endsWithRestartOf} detects this stall.
  * </ul>
  */
 public final class StalledMigrations {
@@ -47,12 +48,12 @@ public final class StalledMigrations {
   private StalledMigrations() {}
 
   /**
-   * Returns whether migrations are stalled because these pods have no free blocks, and a restart of
-   * the pods would end the stall. The result is false unless every member of the cluster serves
+   * Returns whether migrations are stalled on nodes without free blocks, and a restart of these
+   * pods would end the stall. The result is false unless every member of the cluster serves
    * requests.
    */
   static boolean endsWithRestartOf(SafetyContext context, List<String> pods) {
-    return awaitsFreeBlocks(context, pods)
+    return (awaitsFreeBlocks(context, pods) || awaitsNamespaceOn(context, pods))
         && context.members().stream()
             .allMatch(name -> context.pod(name).filter(ObservedPod::isServerReady).isPresent());
   }
@@ -69,6 +70,28 @@ public final class StalledMigrations {
   }
 
   /**
+   * Returns whether migrations are stuck because these pods lack a namespace for which other nodes
+   * have no free blocks. The stall holds up the migrations of every namespace, so the pods must
+   * return with all the records that they have.
+   */
+  private static boolean awaitsNamespaceOn(SafetyContext context, List<String> pods) {
+    return makeNoProgress(context)
+        && pods.stream()
+            .allMatch(pod -> relievesFullNode(context, pod) && keepsRecords(context, pod));
+  }
+
+  private static boolean keepsRecords(SafetyContext context, String pod) {
+    SuccessorStorage successor = new SuccessorStorage(context, pod);
+    return successor.namespaces().stream().allMatch(name -> successor.loss(name).isEmpty());
+  }
+
+  private static boolean relievesFullNode(SafetyContext context, String pod) {
+    return FullNodes.of(context).stream()
+        .filter(FullNodes.Node::isOutOfBlocks)
+        .anyMatch(node -> FullNodes.getsNamespace(context, pod, node.name()));
+  }
+
+  /**
    * Returns whether migrations are stuck on nodes without free blocks, and no restart will end
    * that.
    */
@@ -78,7 +101,10 @@ public final class StalledMigrations {
             .filter(FullNodes.Node::isOutOfBlocks)
             .map(FullNodes.Node::pod)
             .toList();
-    return !full.isEmpty() && makeNoProgress(context) && !awaitsFreeBlocks(context, full);
+    return !full.isEmpty()
+        && makeNoProgress(context)
+        && !awaitsFreeBlocks(context, full)
+        && context.members().stream().noneMatch(pod -> awaitsNamespaceOn(context, List.of(pod)));
   }
 
   private static boolean makeNoProgress(SafetyContext context) {

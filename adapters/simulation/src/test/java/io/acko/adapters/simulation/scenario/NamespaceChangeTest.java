@@ -63,6 +63,37 @@ class NamespaceChangeTest {
     assertHealthy();
   }
 
+  /** The pod that has left the namespace is the only room for its records. */
+  @Test
+  @Tag("full")
+  void revertGivesAFullNamespaceBackToThePodThatLacksIt() {
+    cluster.withTimeout(Duration.ofHours(1));
+    cluster.spec().size(3).pvcs(true);
+    cluster.startOperator();
+    want("test", "more");
+    cluster.awaitReady();
+    load.fill();
+    more.add(40);
+    BulkFill.to(cluster.env(), 58, Duration.ofSeconds(10));
+    want("test");
+    cluster.await(() -> cluster.status().problem(Reason.SPEC_WOULD_LOSE_DATA).isPresent());
+    List<String> before = cluster.podUids();
+    cluster.acceptDataLoss("more");
+    cluster.await(() -> !cluster.podUids().equals(before));
+    // Another edit ends the consent, so the operator does not truncate the namespace.
+    cluster.edit(spec -> spec.refill(true));
+    cluster.advance(Duration.ofMinutes(4));
+    more.delete(10);
+    cluster.advance(Duration.ofMinutes(1));
+
+    cluster.edit(spec -> spec.refill(false).namespaces(List.of("test", "more")));
+
+    assertHealthy();
+    assertThat(more.missing()).isZero();
+    assertThat(more.returned()).isPositive();
+    assertThat(cluster.status().problem(Reason.DELETED_RECORDS_MAY_HAVE_RETURNED)).isPresent();
+  }
+
   @Test
   void blocksEvictionsWhileOnlyOneNodeHasNamespace() {
     begin("test");
