@@ -689,7 +689,8 @@ public enum PersistedKey {
       "a pod",
       Writer.SERVER_CONTAINER,
       "Shows that the server has started without its records, and has not received them yet. "
-          + "Until then, it does not make up min-cluster-size."),
+          + "Until then, it does not make up min-cluster-size. If its records were surplus, that "
+          + "applies only to the servers after it."),
   UNFILLED_DATA_FILE(
       Kind.POD_FILE,
       ".acko-unfilled",

@@ -19,6 +19,7 @@ find_missing_path() {
     [[ $path == /* && $text == *" $path"$'\n'* ]] || continue
     # If the path cannot be read, the server starts and reports the cause.
     if [[ -d ${path%/*} && ! -x ${path%/*} ]]; then continue; fi
+    required_path=$path
     if [ -e "$path$unfilled_suffix" ]; then partly_filled=$path; fi
     if [ -e "$path"__EMPTIED_SUFFIX__ ]; then continue; fi
     # The server's header does not begin with a zero byte, but a blank device does.
@@ -31,7 +32,7 @@ find_missing_path() {
 is_member() { grep -q "^$POD_NAME\." /configmap/__MEMBERS_KEY__ 2>/dev/null; }
 was_refilled() { [ ! -e "$conf.used" ] && grep -qsx __EMPTIED__ /etc/aerospike/.refill; }
 unfilled_suffix=__UNFILLED_SUFFIX__
-missing='' partly_filled=''
+missing='' partly_filled='' required_path=''
 find_missing_path 2>/dev/null
 # Only a container that ends can report to the operator. The kubelet restarts it, and that run waits.
 reported=/etc/aerospike/missing-data-reported
@@ -44,11 +45,12 @@ fi
 # At the next start, a partly filled file is no longer missing. A marker beside it outlives the pod.
 # A raw device has no place for that marker.
 unfilled=__UNFILLED_FILE__
-unfilled_path=${missing:-$partly_filled}
-if [ -n "$unfilled_path" ]; then
-  echo "$unfilled_path$unfilled_suffix" > "$unfilled"
-  [ -b "$unfilled_path" ] || true > "$unfilled_path$unfilled_suffix"
-fi 2>/dev/null
+mark_unfilled() {
+  [ -n "$1" ] || return 0
+  echo "$1$unfilled_suffix" > "$unfilled"
+  [ -b "$1" ] || true > "$1$unfilled_suffix"
+} 2>/dev/null
+mark_unfilled "${missing:-$partly_filled}"
 trap 'exit 143' TERM INT
 # The cluster may have recovered without this pod since its init container ran. Its records are then
 # outdated, so it waits for the members like a pod without records. Without a minimum above 1, every
@@ -129,6 +131,9 @@ take_cluster_settings() {
 }
 raised=
 take_cluster_settings 2>/dev/null < /configmap/aerospike.conf
+# A server without surplus records makes up the minimum. If it is killed before it is filled, the
+# next one must not: it lacks the records that had just arrived, and their senders have dropped them.
+if [[ -s __EMPTIED_FILE__ && ! -e $unfilled ]]; then mark_unfilled "$required_path"; fi
 
 # A pod may only discard its records if each write that it has acknowledged has reached the others.
 while read -r name; do

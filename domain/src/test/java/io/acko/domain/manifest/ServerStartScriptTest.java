@@ -40,6 +40,7 @@ class ServerStartScriptTest {
       """;
 
   @TempDir Path directory;
+  private String surplusScript = "";
 
   /** The init script ends with 9 where it would wait. */
   @BeforeEach
@@ -324,6 +325,27 @@ class ServerStartScriptTest {
   }
 
   @Test
+  void serverAfterAnInterruptedFillDoesNotMakeUpTheMinimum() throws Exception {
+    Path data = loseDataFile();
+    Files.writeString(data, "surplus records");
+    Path conf = directory.resolve("aerospike.conf");
+    Files.writeString(conf, "service {\n}\n" + Files.readString(conf));
+    Files.writeString(directory.resolve("current.conf"), "");
+    Files.writeString(directory.resolve(StartupFiles.MEMBERS), "demo-0-1.demo/1\nb/1\nc/1\n");
+    Files.writeString(directory.resolve(StartupFiles.REQUIRED_MEMBERS), "2");
+    Files.writeString(directory.resolve(StartupFiles.MIN_CLUSTER_SIZE), "2");
+    surplusScript = "[ $0 != decide ] || echo test > " + directory.resolve("emptied-namespaces");
+
+    start("true").waitFor();
+    assertThat(conf).as("after the erasure").content().contains("min-cluster-size 2");
+
+    surplusScript = "";
+    Files.delete(directory.resolve("unfilled"));
+    start("true").waitFor();
+    assertThat(conf).as("in the next pod").content().contains("min-cluster-size 3");
+  }
+
+  @Test
   void onlyMemberWaitsTooBecauseItsServerWouldServeAloneWithoutARecord() throws Exception {
     loseDataFile();
     Files.writeString(directory.resolve(StartupFiles.MEMBERS), "demo-0-1.demo/1\n");
@@ -486,6 +508,8 @@ class ServerStartScriptTest {
             .replace(MigrationAgent.DIRECTORY, directory.toString())
             .replace("/dev/termination-log", directory + "/message");
     return new ProcessBuilder(
+            "env",
+            SurplusScript.VARIABLE + "=" + surplusScript,
             "bash",
             "-c",
             "ulimit -Sn 256; export POD_NAME=demo-0-1; PATH=" + directory + ":$PATH\n" + script,

@@ -55,6 +55,7 @@ public final class DisruptionStateTracker {
     facts = withProgressOfDisruptions(facts);
     facts = inEachNamespace(facts, StoreTracker::withEmptiedStores);
     facts = inEachNamespace(facts, PlacementTracker::withLoweredFactor);
+    facts = inEachNamespace(facts, PlacementTracker::withInterruptedFills);
 
     // 2. Judge what has happened since the last observation.
     facts = withoutHarmfulScaleDown(facts);

@@ -5,6 +5,7 @@ import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.records.FormedCluster;
 import io.acko.domain.disruption.records.NamespaceRecords;
 import io.acko.domain.disruption.records.NamespaceReports;
+import io.acko.domain.disruption.records.ServerFate;
 import io.acko.domain.disruption.records.StoreState;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.placement.Placement;
@@ -50,6 +51,32 @@ final class PlacementTracker {
       }
     }
     return records.history().withPlacements(placements);
+  }
+
+  /**
+   * Remembers that a server was killed while it may still have been filled. It has then lost the
+   * records of its last second, however old they are, and their senders may have dropped their own
+   * copies (server 8.1.2). Some records therefore have one copy less, as if its store were gone.
+   */
+  static NamespaceHistory withInterruptedFills(SafetyContext facts, NamespaceRecords records) {
+    NamespaceHistory history = records.history();
+    List<String> interrupted =
+        records.holders().stream()
+            .filter(pod -> records.fate(pod) == ServerFate.KILLED)
+            .filter(pod -> hasJoinedSinceStable(facts, records, pod))
+            .toList();
+    return interrupted.isEmpty() || !records.isProtected()
+        ? history
+        : history.withPlacements(
+            history.placements().and(history.placements().without(interrupted)));
+  }
+
+  private static boolean hasJoinedSinceStable(
+      SafetyContext facts, NamespaceRecords records, String pod) {
+    Store store = records.history().stores().get(pod);
+    return store != null
+        && facts.lastStable().stream()
+            .anyMatch(one -> one.server(pod).map(store.server()::isOtherProcessThan).orElse(true));
   }
 
   /**

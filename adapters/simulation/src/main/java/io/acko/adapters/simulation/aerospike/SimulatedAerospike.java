@@ -497,6 +497,12 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         engine.after(Duration.ZERO, () -> failStart.accept(pod, new ContainerExit(1, message)));
         return;
       }
+      // The minimum in the order is not raised. The marker is for the server after this one.
+      VolumeMounts mounts = new ServerPodSpec(store, pod).mounts();
+      requiredPath(pod, path -> !mesh.hasHeader(mounts.volume(path), path))
+          .filter(_ -> !unfilled.containsKey(pod.uid().text()))
+          .filter(_ -> new ServerPodSpec(store, pod).hasVariable(SurplusScript.VARIABLE))
+          .ifPresent(path -> markUnfilled(pod, path));
       Server server = mesh.start(order, now());
       InfoHandler handler = new InfoHandler(mesh, server, Connections.NONE);
       running.put(pod.uid().text(), new Running(pod.key(), server, handler));

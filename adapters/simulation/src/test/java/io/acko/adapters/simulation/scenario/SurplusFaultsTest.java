@@ -9,6 +9,7 @@ import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.StorageUsage;
 import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
+import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.PodBehavior;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
@@ -176,6 +177,63 @@ class SurplusFaultsTest {
     assertThat(cluster.deletes().returned())
         .as("returned; events: %s", cluster.events().stream().map(one -> one.reason()).toList())
         .isZero();
+  }
+
+  @Test
+  void podThatWasKilledWhileItWasFilledDoesNotMakeUpTheMinimum() {
+    start();
+    List<Integer> acknowledged = write(0, "new");
+    cluster.advance(OBSERVED);
+    killWhileFilled(1);
+    String node = pod(0).pod().node();
+
+    cluster.failNode(node).advance(OBSERVED);
+
+    assertThat(mesh().running()).isNotEmpty().allMatch(server -> server.clusterView().size() == 0);
+    cluster.restoreNode(node).advance(RESTARTED);
+    assertAllAreNew(acknowledged);
+  }
+
+  @Test
+  void interruptedFillRaisesTheMinimumUntilItsEndWithoutTheOperator() {
+    start();
+    write(0, "new");
+    cluster.advance(OBSERVED).stopOperator();
+
+    killWhileFilled(1);
+
+    cluster.await(() -> cluster.env().aerospike().server(key(1)).isPresent());
+    Server server = cluster.env().aerospike().server(key(1)).orElseThrow();
+    assertThat(server.minClusterSize()).isEqualTo(3);
+    cluster.await(() -> mesh().running().stream().allMatch(one -> one.minClusterSize() == 2));
+  }
+
+  @Test
+  void lossOfAVolumeAfterAnInterruptedFillIsReportedAsLostRecords() {
+    start();
+    write(0, "new");
+    cluster.advance(OBSERVED);
+    killWhileFilled(1);
+
+    pod(0).pvcNames().forEach(pvc -> cluster.env().user().delete(Kinds.PVC, pvc));
+    cluster.crashPod(PODS.get(0)).deletePod(PODS.get(0)).advance(RESTARTED);
+
+    assertThat(IntStream.range(0, RECORDS).filter(this::isNew).count()).isLessThan(RECORDS);
+    assertThat(cluster.status().problem(Reason.RECORDS_MAY_BE_LOST)).isPresent();
+  }
+
+  /** Lets the pod start empty, and kills it when half of its records have arrived. */
+  private void killWhileFilled(int pod) {
+    ObjectKey key = key(pod);
+    cluster.deletePod(PODS.get(pod));
+    cluster.await(() -> cluster.env().aerospike().server(key).filter(Server::isRunning).isEmpty());
+    cluster.await(
+        () ->
+            cluster.env().aerospike().server(key).stream()
+                .filter(Server::hasMigrationsLeft)
+                .flatMap(server -> server.namespaces().stream())
+                .anyMatch(data -> data.objects().all() > RECORDS / 3));
+    cluster.crashPod(PODS.get(pod));
   }
 
   @Test

@@ -176,7 +176,11 @@ public final class Migrator {
     Partition partition = migration.partition();
     partition
         .copyOf(to)
-        .takeOver(partition.copyOf(from), to.node().latestWins(to.namespace()), to::isTruncated);
+        .takeOver(
+            partition.copyOf(from),
+            to.node().latestWins(to.namespace()),
+            to::isTruncated,
+            time.now());
     from.counters().sent(partition.copyOf(from).size());
     to.counters().received(partition.copyOf(from).size());
     migrationsOf(from.node().id()).sending--;

@@ -20,6 +20,11 @@ final class PartitionReplica {
    */
   private final Map<String, StoredRecord> removed = new TreeMap<>();
 
+  /** When a migration last stored each record, by key. */
+  private final Map<String, Arrival> arrivals = new TreeMap<>();
+
+  private record Arrival(long at, StoredRecord record, Optional<StoredRecord> replaced) {}
+
   @Nullable PartitionVersion version() {
     return version;
   }
@@ -92,12 +97,15 @@ final class PartitionReplica {
    *
    * @param latestWins whether conflicts are resolved by last-update time instead of generation
    * @param rejected selects the records that are not copied
+   * @param now the time in milliseconds
    */
-  void takeOver(PartitionReplica other, boolean latestWins, Predicate<StoredRecord> rejected) {
+  void takeOver(
+      PartitionReplica other, boolean latestWins, Predicate<StoredRecord> rejected, long now) {
     other.records.forEach(
         (key, theirs) -> {
           if (!rejected.test(theirs)
               && get(key).filter(ours -> !theirs.beats(ours, latestWins)).isEmpty()) {
+            arrivals.put(key, new Arrival(now, theirs, get(key)));
             put(key, theirs);
           }
         });
@@ -106,12 +114,20 @@ final class PartitionReplica {
   /** Discards the replica. Unlike deleted records, its records do not reappear at a cold start. */
   void drop() {
     removed.clear();
+    arrivals.clear();
     version = null;
     records = Map.of();
   }
 
-  /** Drops the writes after {@code time}. */
+  /** Drops the writes after {@code time}, and the older records that have arrived since then. */
   void loseAfter(long time) {
+    arrivals.forEach(
+        (key, arrival) -> {
+          if (arrival.at() > time && get(key).equals(Optional.of(arrival.record()))) {
+            arrival.replaced().ifPresentOrElse(old -> put(key, old), () -> records.remove(key));
+          }
+        });
+    arrivals.clear();
     removed.values().removeIf(record -> record.at() > time);
     if (!records.isEmpty()) {
       records.values().removeIf(record -> record.at() > time);
