@@ -40,6 +40,8 @@ final class ServerStartScript {
                   Map.entry("EMPTIED_FILE", SurplusScript.EMPTIED_FILE),
                   Map.entry("EMPTIED_SUFFIX", PersistedKey.EMPTIED_DATA_FILE.key()),
                   Map.entry("EMPTIED_SETTING", SurplusRecords.MARKER),
+                  Map.entry(
+                      "CONFIG_MAP_SECONDS", String.valueOf(StartupFiles.LONGEST_DELAY.toSeconds())),
                   Map.entry("MISSED_WRITES_FILE", PersistedKey.MISSED_WRITES.key()),
                   Map.entry("COMMIT_ALL_KEY", StartupFiles.COMMIT_ALL_NAMESPACES),
                   Map.entry("COMMIT_LEVEL", CommitLevel.SETTING),

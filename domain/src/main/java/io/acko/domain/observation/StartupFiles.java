@@ -14,6 +14,13 @@ import java.util.Optional;
  * the pod needs into the rack's ConfigMap in advance, and the pod reads the entries as files.
  */
 public final class StartupFiles {
+  /**
+   * The time in which a change of these files reaches a running pod. A kubelet normally needs up to
+   * 90 s. A pod whose fill was interrupted waits this long for every other member. Without a limit,
+   * two such pods would wait for each other.
+   */
+  public static final Duration LONGEST_DELAY = Duration.ofMinutes(3);
+
   /** How long an init container waits for the operator before it uses these files. */
   public static final Duration OPERATOR_TIMEOUT = Duration.ofSeconds(20);
 

@@ -38,7 +38,8 @@ done
 # A pod that is not listed as a member lacks the current records. Its server must neither form a
 # cluster of its own, nor make up min-cluster-size in place of a member that has them.
 # The server's start script repeats this wait at each start. It runs this script with an argument,
-# which then only waits: "emptied" if the pod lacks a data file, and otherwise "outdated".
+# which then only waits: "emptied" if the pod lacks a data file, "interrupted" if its last server
+# stopped before it was filled, and otherwise "outdated".
 mode=${1:-}
 reaches_cluster() {
   local members member is_listed='' others=()
@@ -47,7 +48,10 @@ reaches_cluster() {
     if [ "${member%%.*}" = "${POD_NAME:-}" ]; then is_listed=1; else others+=("$member"); fi
   done
   required=$(cat /configmap/__REQUIRED_KEY__ 2>/dev/null || true)
-  if [ -n "$is_listed" ]; then
+  if [ "$mode" = interrupted ]; then
+    [[ $required == [1-9] ]] && ((${#others[@]} > 0)) || return 0
+    required=${#others[@]}
+  elif [ -n "$is_listed" ]; then
     # If the operator calculates no minimum, an emptied pod only reports its loss.
     [[ $mode == emptied && -s /configmap/__HAVE_DATA_KEY__ && $required == [1-9] ]] || return 0
     # The only member has no one to reach. It waits until the pod is deleted or the list changes.

@@ -52,6 +52,12 @@ mark_unfilled() {
 } 2>/dev/null
 mark_unfilled "${missing:-$partly_filled}"
 trap 'exit 143' TERM INT
+# A server that was killed while it was filled lacks records of which one other member may have the
+# only copy. The operator takes its pod off the list of members, but that list arrives here late.
+if [[ -e $unfilled && -z $missing ]]; then
+  timeout __CONFIG_MAP_SECONDS__ bash /configmap/aerospike-init.sh interrupted &
+  wait $!
+fi
 # The cluster may have recovered without this pod since its init container ran. Its records are then
 # outdated, so it waits for the members like a pod without records. Without a minimum above 1, every
 # pod looks for the other servers.
@@ -251,6 +257,7 @@ exec 3> >(
 reporter=$!
 
 server=
+# shellcheck disable=SC2329 # the trap calls it
 stop() {
   [ -n "$server" ] || exit 143
   timeout 2 bash -c 'eval "$__SURPLUS_VARIABLE__"' last-check 2>/dev/null

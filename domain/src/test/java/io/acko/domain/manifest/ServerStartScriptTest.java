@@ -341,7 +341,10 @@ class ServerStartScriptTest {
 
     surplusScript = "";
     Files.delete(directory.resolve("unfilled"));
-    start("true").waitFor();
+    Process next = start("true");
+    assertThat(next.inputReader(UTF_8).lines())
+        .anyMatch(line -> line.contains("0 of 2 required members answer"));
+    next.waitFor();
     assertThat(conf).as("in the next pod").content().contains("min-cluster-size 3");
   }
 

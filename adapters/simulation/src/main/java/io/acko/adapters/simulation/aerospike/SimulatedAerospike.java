@@ -252,15 +252,23 @@ public final class SimulatedAerospike implements StoreChange.Listener {
       return true;
     }
     List<String> members = StartupFiles.members(configMap);
-    long reached =
-        members.stream()
-            .flatMap(member -> server(pod.key().sibling(Kinds.POD, member)).stream())
-            .filter(server -> server.isOpen() && !server.isCutOff() && mesh.resolvesNames())
-            .count();
+    long reached = members.stream().filter(member -> reaches(pod, member)).count();
     int required = StartupFiles.number(configMap, StartupFiles.REQUIRED_MEMBERS).orElse(1);
     int others = members.size() - 1;
     return reached
         >= (isMember(pod, configMap) && others > 0 ? Math.min(required, others) : required);
+  }
+
+  private boolean reachesAllOtherMembers(StoredObject pod, JsonObject configMap) {
+    return !configMap.has(StartupFiles.REQUIRED_MEMBERS)
+        || StartupFiles.members(configMap).stream()
+            .allMatch(member -> member.equals(pod.key().name()) || reaches(pod, member));
+  }
+
+  private boolean reaches(StoredObject pod, String member) {
+    return server(pod.key().sibling(Kinds.POD, member))
+        .filter(server -> server.isOpen() && !server.isCutOff() && mesh.resolvesNames())
+        .isPresent();
   }
 
   /** Returns a file or device that the start script requires and does not find. */
@@ -425,6 +433,10 @@ public final class SimulatedAerospike implements StoreChange.Listener {
    * members. Without a minimum, it looks for its peers.
    */
   private void runStartScript(StoredObject pod) {
+    runStartScript(pod, engine.now().plus(StartupFiles.LONGEST_DELAY));
+  }
+
+  private void runStartScript(StoredObject pod, Instant endOfWaitForAll) {
     String uid = pod.uid().text();
     JsonObject configMap = mountedConfigMap(pod);
     boolean lacksData = missingPath(pod).isPresent();
@@ -435,9 +447,12 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         isMember(pod, configMap)
             ? configMap.has(StartupFiles.REQUIRED_MEMBERS) && lacksData
             : hasStartScript(pod);
+    boolean waitsForAll =
+        unfilled.containsKey(uid) && !lacksData && engine.now().isBefore(endOfWaitForAll);
     boolean hasWaited =
         decisions.containsKey(uid)
-            || ((!waits || reachesMembers(pod, configMap))
+            || ((!waitsForAll || reachesAllOtherMembers(pod, configMap))
+                && (!waits || reachesMembers(pod, configMap))
                 && (!hasStartScript(pod) || hasFoundPeers(pod, configMap)));
     if (hasWaited && hasDecidedAboutSurplus(pod, configMap)) {
       waiting.remove(uid);
@@ -453,7 +468,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
             store
                 .get(pod.key())
                 .filter(now -> run.equals(waiting.get(uid)) && !now.terminating())
-                .ifPresent(this::runStartScript));
+                .ifPresent(now -> runStartScript(now, endOfWaitForAll)));
   }
 
   private boolean hasDecidedAboutSurplus(StoredObject pod, JsonObject configMap) {
