@@ -71,7 +71,7 @@ final class NetworkRules {
               "load-balancer-range-malformed",
               LOAD_BALANCER + "loadBalancerSourceRanges[*]",
               "'{}' is not a valid CIDR",
-              "use a range such as 10.0.0.0/8",
+              "append /32 to a single address, or use a range such as 203.0.113.0/24",
               ifMissingOr(KubernetesNameFormat.ADDRESS_RANGE::rejects)),
           ValidationRule.error(
               "bandwidth-malformed",

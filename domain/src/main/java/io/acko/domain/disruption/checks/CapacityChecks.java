@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 public final class CapacityChecks {
   /** Why the usage is not known for a while after a migration. */
   public static final String RECOUNTING =
-      "the usage is not known yet, because the nodes are still freeing space and counting records after the last migration";
+      "the usage is not known yet, because the nodes are still freeing space and counting records after the last change of the cluster";
 
   /** The time allowed for a node to free the blocks of partitions that have migrated away. */
   public static final Duration DEFRAGMENTATION = Duration.ofMinutes(1);

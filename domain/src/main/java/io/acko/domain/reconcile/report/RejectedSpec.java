@@ -284,8 +284,34 @@ public final class RejectedSpec {
   private String action(SpecField field) {
     String label = label(field);
     return undo(field, label)
+        .map(
+            edit ->
+                isAloneInNewSection(field) ? edit + " and any section that is then empty" : edit)
         .or(() -> warning(field).map(warning -> correct(label, warning)))
-        .orElse((field.value().isEmpty() ? "set " : "correct or remove ") + label);
+        .orElse(field.value().isEmpty() ? complete(label) : "correct or remove " + label);
+  }
+
+  /** An empty section of the server's configuration still differs, and would restart the pods. */
+  private boolean isAloneInNewSection(SpecField field) {
+    List<FieldPath.Step> steps = FieldPath.parse(field.path()).steps();
+    FieldPath section = new FieldPath(steps.subList(0, steps.size() - 1));
+    JsonObject before = applied.map(ClusterSpec::document).orElse(JsonObject.EMPTY);
+    return isOfServer()
+        && field.newItem().isEmpty()
+        && section.in(JsonObject.of("spec", before)).isEmpty()
+        && section
+            .in(JsonObject.of("spec", resource.rawSpec()))
+            .filter(value -> value.asMap().entries().size() == 1)
+            .isPresent();
+  }
+
+  /**
+   * The API server may blame an absent field for a rule between fields. It blames {@code operator}
+   * if a toleration lacks its key.
+   */
+  private String complete(String label) {
+    boolean namesCondition = failure.message().contains(" when ");
+    return "set " + label + (namesCondition ? ", or the other field that the error names" : "");
   }
 
   /** Returns the edit that restores the applied spec, which is known to work. */

@@ -52,6 +52,29 @@ class RejectedSpecTest {
   }
 
   @Test
+  void undoAlsoRemovesTheSectionsThatCameWithTheField() {
+    Failure failure =
+        byServer(config(""), config("network: {service: {address: 192.0.2.1}}"), NOT_BOUND);
+
+    assertThat(failure.advice().action())
+        .isEqualTo("remove " + ADDRESS + " and any section that is then empty");
+  }
+
+  @Test
+  void tolerationWithoutAKeyIsNotBlamedOnItsOperatorAlone() {
+    String path = "spec.podSpec.tolerations[0].operator";
+    Failure failure =
+        explain(
+            Doc.of("{}"),
+            Doc.of("{podSpec: {tolerations: [{value: db}]}}"),
+            FailureReason.REJECTED_BY_API_SERVER,
+            "operator must be Exists when `key` is empty (from " + path + ")");
+
+    assertThat(failure.advice().action())
+        .isEqualTo("set " + path + ", or the other field that the error names");
+  }
+
+  @Test
   void nameInTheErrorIdentifiesOneOfSeveralChanges() {
     Failure failure =
         byServer(

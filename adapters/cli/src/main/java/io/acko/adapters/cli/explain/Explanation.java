@@ -43,7 +43,14 @@ public final class Explanation {
         || printFields(writer, "spec." + name)
         || printBackupFields(writer)
         || PersistedKeyPrinter.print(name, writer)
-        || TopicPrinter.print(name, writer);
+        || TopicPrinter.print(name, writer)
+        || printOnlyFieldThatEndsWithName(writer);
+  }
+
+  private boolean printOnlyFieldThatEndsWithName(TextWriter writer) {
+    List<String> paths =
+        clusters.similar(name).stream().filter(path -> path.endsWith("." + name)).toList();
+    return paths.size() == 1 && printFields(writer, paths.getFirst());
   }
 
   /**
