@@ -50,7 +50,8 @@ class ClusterCreationTest {
       assertThat(writes).describedAs("%s", writes).hasSizeLessThanOrEqualTo(WRITES_TO_CREATE);
       assertThat(rig.requests(begin))
           .filteredOn(AuditEntry::dryRun)
-          .describedAs("one dry run per object before the first write, and one of the closed PDB")
+          .describedAs(
+              "one dry run per object before the first write, of a pod, and of a closed PDB")
           .extracting(AuditEntry::resource)
           .containsExactlyInAnyOrder(
               "services",
@@ -58,6 +59,7 @@ class ClusterCreationTest {
               "networkpolicies",
               "networkpolicies",
               "statefulsets",
+              "pods",
               "poddisruptionbudgets",
               "poddisruptionbudgets");
       assertThat(rig.requests(begin))

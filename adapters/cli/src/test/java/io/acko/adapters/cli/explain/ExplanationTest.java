@@ -201,6 +201,11 @@ class ExplanationTest {
   }
 
   @Test
+  void findsAFieldByItsLastSegment() {
+    assertThat(explanation("multiPodPerHost")).startsWith("spec.podSpec.multiPodPerHost");
+  }
+
+  @Test
   void distinguishesServerVersions() {
     assertThat(explanation("apply-ttl-reductions"))
         .containsSubsequence("8.0", "not supported", "8.1, 8.2 and later", "default   true");
