@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.oracle;
 
+import static java.util.function.Predicate.not;
+
 import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.aerospike.conf.ConfBlock;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
@@ -49,6 +51,12 @@ public final class HolderTracker implements Oracle, MeshListener {
 
   /** The volumes that were added while every record had a running copy, and are being filled. */
   private final List<Volume> joiners = new ArrayList<>();
+
+  /**
+   * The joiners whose servers were killed. Each has lost the records of its last second, after
+   * their senders may have dropped them.
+   */
+  private final List<Volume> interrupted = new ArrayList<>();
 
   /** The earlier holders that the operator may still consider current. */
   private final List<Holders> earlier = new ArrayList<>();
@@ -194,7 +202,8 @@ public final class HolderTracker implements Oracle, MeshListener {
 
   /** Returns whether these servers are certain to have a current copy of every stored record. */
   boolean isComplete(List<Server> group) {
-    return holders.with(joiners).areCoveredBy(volumesOf(group))
+    List<Volume> reliable = volumesOf(group).stream().filter(not(interrupted::contains)).toList();
+    return holders.with(joiners).areCoveredBy(reliable)
         && newlyStoring.keySet().stream().noneMatch(name -> mayLackRecords(group, name));
   }
 
@@ -298,6 +307,13 @@ public final class HolderTracker implements Oracle, MeshListener {
                 markChange();
               }
             });
+  }
+
+  @Override
+  public void failed(Server server) {
+    if (!server.isCutOff()) {
+      volumesOf(List.of(server)).stream().filter(joiners::contains).forEach(interrupted::add);
+    }
   }
 
   private void trackNewlyStored(Volume volume, Server server) {
@@ -441,6 +457,7 @@ public final class HolderTracker implements Oracle, MeshListener {
 
   private void setHolders(Holders next) {
     joiners.clear();
+    interrupted.clear();
     newlyStoring.clear();
     movesToOtherStorage = false;
     if (!next.equals(holders)) {

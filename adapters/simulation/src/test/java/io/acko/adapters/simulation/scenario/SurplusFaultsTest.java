@@ -179,12 +179,17 @@ class SurplusFaultsTest {
         .isZero();
   }
 
-  @Test
-  void podThatWasKilledWhileItWasFilledDoesNotMakeUpTheMinimum() {
+  @ParameterizedTest(name = "it has rejoined: {0}")
+  @ValueSource(booleans = {false, true})
+  void podThatWasKilledWhileItWasFilledDoesNotMakeUpTheMinimum(boolean hasRejoined) {
     start();
     List<Integer> acknowledged = write(0, "new");
     cluster.advance(OBSERVED);
     killWhileFilled(1);
+    if (hasRejoined) {
+      cluster.await(
+          () -> mesh().running().stream().filter(one -> one.minClusterSize() == 3).count() == 3);
+    }
     String node = pod(0).pod().node();
 
     cluster.failNode(node).advance(OBSERVED);
