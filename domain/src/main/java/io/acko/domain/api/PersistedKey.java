@@ -696,8 +696,8 @@ public enum PersistedKey {
       ".acko-unfilled",
       "the directory of a data file",
       Writer.SERVER_CONTAINER,
-      "The suffix of an empty file beside a data file that is still being filled. It passes that "
-          + "fact on to the next pod."),
+      "The suffix of a file beside a data file that is still being filled. It passes that "
+          + "fact on to the next pod. It is empty after an orderly shutdown of the server."),
   WITNESS(
       Kind.POD_FILE,
       ".acko-witness",

@@ -39,7 +39,7 @@ done
 # cluster of its own, nor make up min-cluster-size in place of a member that has them.
 # The server's start script repeats this wait at each start. It runs this script with an argument,
 # which then only waits: "emptied" if the pod lacks a data file, "interrupted" if its last server
-# stopped before it was filled, and otherwise "outdated".
+# was killed before it was filled, and otherwise "outdated".
 mode=${1:-}
 reaches_cluster() {
   local members member is_listed='' others=()

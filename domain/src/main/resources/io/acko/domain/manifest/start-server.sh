@@ -48,13 +48,16 @@ unfilled=__UNFILLED_FILE__
 mark_unfilled() {
   [ -n "$1" ] || return 0
   echo "$1$unfilled_suffix" > "$unfilled"
-  [ -b "$1" ] || true > "$1$unfilled_suffix"
+  [ -b "$1" ] || true >> "$1$unfilled_suffix"
 } 2>/dev/null
+# The marker has content from the start of a server until its orderly shutdown.
+was_killed=
+if [[ -e $unfilled || -s $partly_filled$unfilled_suffix ]]; then was_killed=1; fi
 mark_unfilled "${missing:-$partly_filled}"
 trap 'exit 143' TERM INT
 # A server that was killed while it was filled lacks records of which one other member may have the
 # only copy. The operator takes its pod off the list of members, but that list arrives here late.
-if [[ -e $unfilled && -z $missing ]]; then
+if [[ $was_killed && -z $missing ]]; then
   timeout __CONFIG_MAP_SECONDS__ bash /configmap/aerospike-init.sh interrupted &
   wait $!
 fi
@@ -139,7 +142,13 @@ raised=
 take_cluster_settings 2>/dev/null < /configmap/aerospike.conf
 # A server without surplus records makes up the minimum. If it is killed before it is filled, the
 # next one must not: it lacks the records that had just arrived, and their senders have dropped them.
-if [[ -s __EMPTIED_FILE__ && ! -e $unfilled ]]; then mark_unfilled "$required_path"; fi
+marked_for_crash=
+if [[ -s __EMPTIED_FILE__ && ! -e $unfilled ]]; then
+  marked_for_crash=$required_path
+  mark_unfilled "$marked_for_crash"
+fi
+marker=
+{ read -r marker < "$unfilled" && [ -e "$marker" ] && echo started > "$marker"; } 2>/dev/null
 
 # A pod may only discard its records if each write that it has acknowledged has reached the others.
 while read -r name; do
@@ -286,5 +295,8 @@ while kill -0 "$server"; do wait "$server"; done 2>/dev/null
 wait "$server" 2>/dev/null
 code=$?
 kill "${helpers[@]}" 2>/dev/null
+# An orderly shutdown has flushed every record that had arrived.
+if [[ $code == 0 && -e $marker ]]; then true > "$marker"; fi
+if [[ $code == 0 && $marked_for_crash ]]; then rm -f -- "$marker" "$unfilled"; fi
 wait "$reporter"
 exit "$code"

@@ -337,6 +337,8 @@ class ServerStartScriptTest {
     surplusScript = "[ $0 != decide ] || echo test > " + directory.resolve("emptied-namespaces");
 
     start("true").waitFor();
+    assertThat(directory.resolve("unfilled")).as("after an orderly shutdown").doesNotExist();
+    start("exit 137").waitFor();
     assertThat(conf).as("after the erasure").content().contains("min-cluster-size 2");
 
     surplusScript = "";

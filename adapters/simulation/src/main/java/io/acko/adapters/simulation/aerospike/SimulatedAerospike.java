@@ -90,6 +90,12 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   /** The data files that have the marker of an unfinished fill, as named by {@link #fileId}. */
   private final Set<String> partlyFilledFiles = new TreeSet<>();
 
+  /** The UIDs of the pods whose marker an orderly shutdown removes. */
+  private final Set<String> markedForCrash = new TreeSet<>();
+
+  /** The files whose server was killed while it was filled, as named by {@link #fileId}. */
+  private final Set<String> interruptedFills = new TreeSet<>();
+
   private final HeaderKeys headers;
   private final SurplusGate surplus;
 
@@ -448,7 +454,9 @@ public final class SimulatedAerospike implements StoreChange.Listener {
             ? configMap.has(StartupFiles.REQUIRED_MEMBERS) && lacksData
             : hasStartScript(pod);
     boolean waitsForAll =
-        unfilled.containsKey(uid) && !lacksData && engine.now().isBefore(endOfWaitForAll);
+        interruptedFills.contains(unfilled.getOrDefault(uid, ""))
+            && !lacksData
+            && engine.now().isBefore(endOfWaitForAll);
     boolean hasWaited =
         decisions.containsKey(uid)
             || ((!waitsForAll || reachesAllOtherMembers(pod, configMap))
@@ -517,7 +525,11 @@ public final class SimulatedAerospike implements StoreChange.Listener {
       requiredPath(pod, path -> !mesh.hasHeader(mounts.volume(path), path))
           .filter(_ -> !unfilled.containsKey(pod.uid().text()))
           .filter(_ -> new ServerPodSpec(store, pod).hasVariable(SurplusScript.VARIABLE))
-          .ifPresent(path -> markUnfilled(pod, path));
+          .ifPresent(
+              path -> {
+                markUnfilled(pod, path);
+                markedForCrash.add(pod.uid().text());
+              });
       Server server = mesh.start(order, now());
       InfoHandler handler = new InfoHandler(mesh, server, Connections.NONE);
       running.put(pod.uid().text(), new Running(pod.key(), server, handler));
@@ -547,11 +559,24 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     Supplier<Optional<Integer>> normalMinimum =
         () -> StartupFiles.number(mountedConfigMap(pod), StartupFiles.MIN_CLUSTER_SIZE);
     FillWatch watch = new FillWatch(server, isMember(pod, mountedConfigMap(pod)), normalMinimum);
-    server.everySecondUntil(
-        watch::poll,
-        () ->
-            Optional.ofNullable(unfilled.remove(pod.uid().text()))
-                .ifPresent(partlyFilledFiles::remove));
+    server.everySecondUntil(watch::poll, () -> unmark(pod));
+  }
+
+  private void noteStopDuringFill(StoredObject pod, boolean isOrderly) {
+    String uid = pod.uid().text();
+    Optional.ofNullable(unfilled.get(uid))
+        .ifPresent(isOrderly ? interruptedFills::remove : interruptedFills::add);
+    if (markedForCrash.remove(uid) && isOrderly) {
+      unmark(pod);
+    }
+  }
+
+  private void unmark(StoredObject pod) {
+    String file = unfilled.remove(pod.uid().text());
+    if (file != null) {
+      partlyFilledFiles.remove(file);
+      interruptedFills.remove(file);
+    }
   }
 
   private void terminate(StoredObject pod) {
@@ -621,6 +646,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     if (ended != null) {
       mesh.advance(now());
       surplus.update(ended.server());
+      noteStopDuringFill(pod, pod.terminating() && ended.server().isRunning());
       mesh.stop(ended.server(), pod.terminating(), now());
     }
   }

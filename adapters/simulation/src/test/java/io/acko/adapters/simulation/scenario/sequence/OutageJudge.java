@@ -70,6 +70,15 @@ final class OutageJudge implements MeshListener {
     data.forEach(one -> erased.add(ClusterUnderTest.podOf((Server) one.node())));
   }
 
+  /** A server that is killed while it is filled loses records that their senders have dropped. */
+  @Override
+  public void failed(Server server) {
+    int pod = ClusterUnderTest.podOf(server);
+    if (!server.isCutOff() && !holders.contains(pod)) {
+      erased.add(pod);
+    }
+  }
+
   @Override
   public void started(Server server) {
     int pod = ClusterUnderTest.podOf(server);
