@@ -31,6 +31,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * One AerospikeCluster named {@code db}, as its user sees it. Specs are given as YAML merge patches
@@ -46,6 +48,9 @@ final class ClusterUnderTest implements AutoCloseable {
 
   /** Images before 8.1.2, which do not have the sample's {@code cgroup-mem-tracking}. */
   private static final String BEFORE_CGROUP_TRACKING = ".*:(ce-)?8\\.(0|1\\.[01])\\b.*";
+
+  private static final Pattern ACKNOWLEDGEMENT =
+      Pattern.compile("(acko\\.io/acknowledge-deleted-records)=([^\\s,}]+)");
 
   private final Installation installation;
   private final KubernetesClient client;
@@ -133,6 +138,31 @@ final class ClusterUnderTest implements AutoCloseable {
   /** Returns a top-level field of the status, or null. */
   <T> T status(String field) {
     return resource().require().get("status", field);
+  }
+
+  /** Returns the message of the problem {@code DeletedRecordsMayHaveReturned}, if it is open. */
+  Optional<String> deletesReport() {
+    return Optional.ofNullable(this.<List<Map<String, Object>>>status("problems")).stream()
+        .flatMap(List::stream)
+        .filter(problem -> "DeletedRecordsMayHaveReturned".equals(problem.get("reason")))
+        .map(problem -> String.valueOf(problem.get("message")))
+        .findFirst();
+  }
+
+  /** Sets the annotation that the open report names, and waits until the report has ended. */
+  void acknowledgeDeletesReport() {
+    MatchResult advice =
+        ACKNOWLEDGEMENT
+            .matcher(String.valueOf(this.<Object>status("problems")))
+            .results()
+            .findFirst()
+            .orElseThrow();
+    Map<String, String> annotations = Map.of(advice.group(1), advice.group(2));
+    resource()
+        .patch(
+            PatchContext.of(PatchType.JSON_MERGE),
+            Serialization.asJson(Map.of("metadata", Map.of("annotations", annotations))));
+    await("the end of the report").until(() -> deletesReport().isEmpty());
   }
 
   List<Event> events(String reason) {

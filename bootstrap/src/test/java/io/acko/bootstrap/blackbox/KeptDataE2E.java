@@ -33,6 +33,8 @@ class KeptDataE2E {
         .satisfies(
             event ->
                 assertThat(event.getMessage()).contains("Namespace test", "cannot start empty"));
+    assertThat(cluster.deletesReport()).isPresent();
+    cluster.acknowledgeDeletesReport();
     cluster.assertNoRecordLost();
   }
 

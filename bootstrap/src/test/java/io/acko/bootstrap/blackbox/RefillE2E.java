@@ -13,16 +13,23 @@ import org.junit.jupiter.api.Test;
 @EndToEnd
 @Tag("full")
 class RefillE2E {
+  private static final Key[] DELETED =
+      IntStream.range(0, 200).mapToObj(i -> new Key("test", "deleted", i)).toArray(Key[]::new);
 
   @Test
-  void deletedRecordsStayDeletedInARollingRestart(ClusterUnderTest cluster) {
-    cluster.start(KeptDataE2E.onPvc(3, false));
-    Key[] deleted =
-        IntStream.range(0, 200).mapToObj(i -> new Key("test", "deleted", i)).toArray(Key[]::new);
-    try (AerospikeClient client = cluster.records().connect()) {
-      Stream.of(deleted).forEach(key -> client.put(null, key, new Bin("value", 1)));
-      Stream.of(deleted).forEach(key -> client.delete(null, key));
-    }
+  void deletedRecordsStayDeletedInARollingRestartByDefault(ClusterUnderTest cluster) {
+    startAndDelete(cluster);
+
+    cluster.patch("aerospikeConfig: {service: {proto-fd-max: 16000}}");
+    cluster.awaitCompleted();
+
+    assertThat(cluster.history().deleted()).hasSize(3);
+    assertOnlyDeletedRecordsAreGone(cluster);
+  }
+
+  @Test
+  void deletedRecordsStayDeletedInARefill(ClusterUnderTest cluster) {
+    startAndDelete(cluster);
 
     cluster.patch(
         """
@@ -31,11 +38,24 @@ class RefillE2E {
         """);
     cluster.awaitCompleted();
 
-    try (AerospikeClient client = cluster.records().connect()) {
-      assertThat(client.exists(null, deleted)).containsOnly(false);
-    }
     assertThat(cluster.events("RefillAuthorized")).hasSize(3);
     assertThat(cluster.events("RefillAbandoned")).isEmpty();
+    assertOnlyDeletedRecordsAreGone(cluster);
+  }
+
+  private static void startAndDelete(ClusterUnderTest cluster) {
+    cluster.start(KeptDataE2E.onPvc(3, false));
+    try (AerospikeClient client = cluster.records().connect()) {
+      Stream.of(DELETED).forEach(key -> client.put(null, key, new Bin("value", 1)));
+      Stream.of(DELETED).forEach(key -> client.delete(null, key));
+    }
+  }
+
+  private static void assertOnlyDeletedRecordsAreGone(ClusterUnderTest cluster) {
+    try (AerospikeClient client = cluster.records().connect()) {
+      assertThat(client.exists(null, DELETED)).containsOnly(false);
+    }
+    assertThat(cluster.deletesReport()).isEmpty();
     cluster.assertNoRecordLost();
   }
 }

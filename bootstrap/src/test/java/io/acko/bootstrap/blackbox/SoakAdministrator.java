@@ -52,7 +52,6 @@ final class SoakAdministrator {
   private final SoakStalls stalls;
   private final SoakTotals totals;
   private final List<Pod> toEvict = new ArrayList<>();
-  private int evictions;
 
   SoakAdministrator(
       Installation installation, ClusterUnderTest cluster, SoakStalls stalls, SoakTotals totals) {
@@ -133,10 +132,6 @@ final class SoakAdministrator {
     return !toEvict.isEmpty();
   }
 
-  int evictions() {
-    return evictions;
-  }
-
   /** Continues the drain and deletes the PVCs that the status calls stale, until this holds. */
   void workUntil(String what, Callable<Boolean> condition) {
     await(what)
@@ -189,7 +184,6 @@ final class SoakAdministrator {
                     .build())
             .build();
     if (withoutRetries.pods().resource(pod).evict(eviction)) {
-      evictions++;
       stalls.serverStopped(Instant.now());
       totals.add(Counter.EVICTIONS, 1);
     }

@@ -11,14 +11,8 @@ enum SoakExemption {
   DELETE_DURING_CHANGE(Exemption.DELETE_MISSED_A_COPY),
   /** After the delete, a pod restarted on its PVC under {@code onPlannedRestart: Keep}. */
   RESTART_WITH_KEEP(Exemption.COLD_START),
-  /** After the delete, the soak deleted a pod or killed a server, which started on its PVC. */
-  RESTART_AFTER_FAULT(Exemption.COLD_START),
-  /** After the delete, a pod was evicted and started on its PVC. */
-  RESTART_AFTER_EVICTION(Exemption.COLD_START),
-  /** After the delete, a pod kept its storage because there were no more nodes than replicas. */
-  TOO_FEW_NODES_TO_REFILL(Exemption.COLD_START),
-  /** After the delete, a disruption made the operator abandon a refill, and an event said so. */
-  REFILL_ABANDONED(Exemption.REFILL_ABANDONED);
+  /** After the delete, a pod kept its storage, and the status reported that. */
+  REPORTED_COLD_START(Exemption.COLD_START);
 
   private final Exemption row;
 

@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +37,7 @@ final class SoakRun {
   private static final Path DATA_LOSS = Path.of("target", "blocking.txt");
 
   private static final int MAX_OPERATIONS_BETWEEN_ACTIONS = 600;
+  private static final int DISRUPTION_PERCENT = 40;
   private static final int EXAMPLES = 5;
 
   private enum Action {
@@ -61,11 +61,8 @@ final class SoakRun {
   private final SoakServers servers;
   private final SoakStalls stalls = new SoakStalls();
   private final SoakHistory history = new SoakHistory();
-  private final Set<String> seenEvents = new HashSet<>();
 
-  /** The spec at the start of the current step, followed by those that the step has applied. */
-  private final List<SoakSpec> specs = new ArrayList<>();
-
+  private SoakSpec specBeforeStep;
   private SoakSpec spec;
   private int step;
 
@@ -80,6 +77,7 @@ final class SoakRun {
     administrator = new SoakAdministrator(installation, cluster, stalls, totals);
     servers = new SoakServers(cluster);
     spec = SoakSpec.initial(seed);
+    specBeforeStep = spec;
   }
 
   /** Creates a cluster and starts new steps for this long. */
@@ -133,10 +131,8 @@ final class SoakRun {
 
   private void playStep(SoakWorkload workload, PodHistory pods) {
     step++;
-    specs.clear();
-    specs.add(spec);
+    specBeforeStep = spec;
     int stoppedBefore = pods.deleted().size();
-    int evictionsBefore = administrator.evictions();
     List<Action> actions = drawActions();
 
     workload.runAround(
@@ -151,8 +147,7 @@ final class SoakRun {
 
     int stopped = pods.deleted().size() - stoppedBefore;
     if (stopped > 0 || actions.contains(Action.KILL_SERVER)) {
-      coldStart(actions, administrator.evictions() > evictionsBefore)
-          .ifPresent(history::coldStarted);
+      coldStart().ifPresent(history::coldStarted);
     }
     audit(workload);
     checkStalls();
@@ -175,13 +170,11 @@ final class SoakRun {
     if (chance(25)) {
       actions.add(random.nextInt(actions.size()) + 1, Action.KILL_OPERATOR);
     }
-    // Drains and faults excuse returned deletes on PVCs, which would leave few refills checked.
-    int disruptionPercent = spec.storage() == Storage.REFILL ? 20 : 40;
-    if (chance(disruptionPercent)) {
+    if (chance(DISRUPTION_PERCENT)) {
       actions.add(random.nextInt(actions.size() + 1), Action.DRAIN);
     }
     // A fault comes first, while every replica exists. Any later overlap is the operator's doing.
-    if (chance(disruptionPercent)) {
+    if (chance(DISRUPTION_PERCENT)) {
       actions.addFirst(drawFault());
     }
     return actions;
@@ -204,7 +197,7 @@ final class SoakRun {
         Change change = Change.values()[random.nextInt(Change.values().length)];
         apply("change " + change, spec.with(change, /* dynamically= */ chance(50), random));
       }
-      case REVERT_SPEC -> apply("revert", specs.getFirst());
+      case REVERT_SPEC -> apply("revert", specBeforeStep);
       case RESTART -> {
         log(action.name());
         submit(() -> cluster.patch("operations: [{kind: PodRestart, id: step-" + step + "}]"));
@@ -267,7 +260,6 @@ final class SoakRun {
         stalls.factorChanged(Instant.now());
       }
       spec = next;
-      specs.add(next);
       totals.add(Counter.SPEC_CHANGES, 1);
     }
   }
@@ -308,29 +300,22 @@ final class SoakRun {
   }
 
   /** Returns why a pod that stopped in this step was allowed to start with its old records. */
-  private Optional<SoakExemption> coldStart(List<Action> actions, boolean evicted) {
+  private Optional<SoakExemption> coldStart() {
     if (spec.storage() == Storage.MEMORY) {
       return Optional.empty();
     }
     if (spec.storage() == Storage.KEEP) {
       return Optional.of(SoakExemption.RESTART_WITH_KEEP);
     }
-    boolean abandoned =
-        seenEvents.addAll(
-            cluster.events("RefillAbandoned").stream()
-                .map(event -> event.getMetadata().getResourceVersion())
-                .toList());
-    if (actions.contains(Action.KILL_POD) || actions.contains(Action.KILL_SERVER)) {
-      return Optional.of(SoakExemption.RESTART_AFTER_FAULT);
-    }
-    if (evicted) {
-      return Optional.of(SoakExemption.RESTART_AFTER_EVICTION);
-    }
-    if (specs.stream().anyMatch(applied -> applied.size() <= applied.replicas())) {
-      return Optional.of(SoakExemption.TOO_FEW_NODES_TO_REFILL);
-    }
-    // A single change that nothing disturbs gives the operator no reason to abandon a refill.
-    return Optional.of(SoakExemption.REFILL_ABANDONED).filter(_ -> abandoned && actions.size() > 1);
+    Optional<String> report = cluster.deletesReport();
+    report.ifPresent(
+        text -> {
+          log(text);
+          totals.add(Counter.REPORTED_COLD_STARTS, 1);
+          // An open report would also excuse the next steps.
+          submit(cluster::acknowledgeDeletesReport);
+        });
+    return report.map(_ -> SoakExemption.REPORTED_COLD_START);
   }
 
   private static Map<String, Read> readAll(SoakWorkload workload) {

@@ -33,6 +33,8 @@ record SoakSpec(
 
   enum Storage {
     MEMORY,
+    /** PVCs without {@code onPlannedRestart}. */
+    DEFAULT,
     KEEP,
     REFILL
   }
@@ -116,6 +118,7 @@ record SoakSpec(
           namespaces:
             - {name: test, replication-factor: %d, nsup-period: %d, storage-engine: %s}
         %s
+        %s
         """
         .formatted(
             image,
@@ -129,6 +132,7 @@ record SoakSpec(
             replicas,
             nsupPeriod(),
             engine(),
+            lifecycle(),
             volumes());
   }
 
@@ -152,11 +156,17 @@ record SoakSpec(
       return "";
     }
     return """
-        lifecycle: {onPlannedRestart: %s}
         storage:
           volumes:
             - {name: data, source: {persistentVolume: {size: 1Gi}}, aerospike: {path: /opt/aerospike/data}}
-        """
-        .formatted(storage == Storage.REFILL ? "Refill" : "Keep");
+        """;
+  }
+
+  private String lifecycle() {
+    return switch (storage) {
+      case MEMORY, DEFAULT -> "";
+      case KEEP -> "lifecycle: {onPlannedRestart: Keep}";
+      case REFILL -> "lifecycle: {onPlannedRestart: Refill}";
+    };
   }
 }

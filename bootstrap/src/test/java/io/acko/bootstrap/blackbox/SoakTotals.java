@@ -21,6 +21,7 @@ final class SoakTotals {
     EVICTIONS,
     OPERATOR_KILLS,
     STALE_PVCS_DELETED,
+    REPORTED_COLD_STARTS,
     EXCUSED_STALLS
   }
 
