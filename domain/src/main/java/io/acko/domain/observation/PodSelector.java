@@ -1,7 +1,9 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import java.util.List;
 import java.util.Map;
@@ -20,13 +22,14 @@ public record PodSelector(ObjectRef ref, JsonObject selector) {
   /**
    * Reads an object's selector. The result is empty if the object has no selector, and therefore
    * selects no pod. A PDB with an empty selector selects all pods, but a Service with an empty
-   * selector selects no pod. A NetworkPolicy counts only if it restricts incoming connections.
+   * selector selects no pod. A NetworkPolicy counts only if it restricts incoming connections, and
+   * is not one of a cluster's own.
    */
   public static Optional<PodSelector> read(ObjectKind kind, JsonObject object) {
     ObjectRef ref = new ObjectRef(kind, object.text("metadata", "name").orElse(""));
     if (kind == ObjectKind.NETWORK_POLICY) {
       List<String> types = object.map("spec").list("policyTypes").texts();
-      return types.isEmpty() || types.contains("Ingress")
+      return (types.isEmpty() || types.contains("Ingress")) && !isOfACluster(ref, object)
           ? Optional.of(new PodSelector(ref, object.map("spec").map("podSelector")))
           : Optional.empty();
     }
@@ -37,6 +40,20 @@ public record PodSelector(ObjectRef ref, JsonObject selector) {
           : Optional.of(new PodSelector(ref, JsonObject.of("matchLabels", selector)));
     }
     return object.at("spec", "selector").map(_ -> new PodSelector(ref, selector));
+  }
+
+  /**
+   * These policies select only the pods of their cluster. If they counted, each cluster would have
+   * to test those of all the others in its Kubernetes namespace.
+   */
+  private static boolean isOfACluster(ObjectRef ref, JsonObject policy) {
+    String namespace = policy.text("metadata", "namespace").orElse("");
+    return policy
+        .objects("metadata", "ownerReferences")
+        .filter(owner -> owner.has("kind", ObjectKind.AEROSPIKE_CLUSTER.kind()))
+        .flatMap(owner -> owner.text("name").stream())
+        .map(cluster -> new ObjectNames(new ClusterKey(namespace, cluster)))
+        .anyMatch(names -> names.networkPolicies(ref.kind()).contains(ref));
   }
 
   /** Returns whether the object selects a pod with these labels. */

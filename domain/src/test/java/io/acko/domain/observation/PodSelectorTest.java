@@ -37,4 +37,20 @@ class PodSelectorTest {
                 .isPresent())
         .isEqualTo(selected);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "shop-netpol, AerospikeCluster, false",
+    "shop-netpol-preflight, AerospikeCluster, false",
+    "a-copy, AerospikeCluster, true",
+    "shop-netpol, Deployment, true"
+  })
+  void ownPoliciesOfAClusterDoNotCount(String name, String ownerKind, boolean counts) {
+    JsonObject policy =
+        Doc.of(
+            "{metadata: {name: %s, namespace: data, ownerReferences: [{kind: %s, name: shop}]}}"
+                .formatted(name, ownerKind));
+
+    assertThat(PodSelector.read(ObjectKind.NETWORK_POLICY, policy).isPresent()).isEqualTo(counts);
+  }
 }

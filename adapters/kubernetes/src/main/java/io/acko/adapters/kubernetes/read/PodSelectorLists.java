@@ -8,6 +8,7 @@ import io.acko.domain.spec.ObjectKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -16,7 +17,8 @@ import java.util.function.LongSupplier;
  * Lists the pod selectors of all PDBs, Services or NetworkPolicies in a Kubernetes namespace.
  *
  * <p>The lists of PDBs and NetworkPolicies are cached for a short time. The clusters of a namespace
- * share them, and so do the many reconciles of a rolling restart.
+ * share them, and so do the many reconciles of a rolling restart. They also share a list that is
+ * still being read.
  *
  * <p>Services are read only before a pod is created, and are not cached. A cached list could miss a
  * new Service, which would then route clients to that pod.
@@ -32,7 +34,7 @@ final class PodSelectorLists {
   private final LongSupplier nanoTime;
   private final Map<ApiPath, Listed> lists = new ConcurrentHashMap<>();
 
-  private record Listed(List<PodSelector> selectors, long expiresAt) {}
+  private record Listed(CompletableFuture<Reading<List<PodSelector>>> answer, long expiresAt) {}
 
   PodSelectorLists(Function<ApiPath, Reading<List<JsonObject>>> items, LongSupplier nanoTime) {
     this.items = items;
@@ -46,17 +48,29 @@ final class PodSelectorLists {
     ApiPath path =
         ApiPath.collection(namespace, kind.apiVersion(), kind.plural())
             .with("resourceVersion", "0");
-    Listed cached = lists.get(path);
-    if (cached != null) {
-      return new Reading.Known<>(cached.selectors());
+    if (kind == ObjectKind.SERVICE) {
+      return list(path, kind);
     }
-    Reading<List<PodSelector>> read =
-        items
-            .apply(path)
-            .map(all -> all.stream().flatMap(one -> PodSelector.read(kind, one).stream()).toList());
-    read.known()
-        .filter(_ -> kind != ObjectKind.SERVICE)
-        .ifPresent(found -> lists.put(path, new Listed(found, now + CACHE_TIME.toNanos())));
-    return read;
+    Listed own = new Listed(new CompletableFuture<>(), now + CACHE_TIME.toNanos());
+    Listed shared = lists.putIfAbsent(path, own);
+    if (shared != null) {
+      return shared.answer().join();
+    }
+    Reading<List<PodSelector>> read = new Reading.Unknown<>("the list has failed");
+    try {
+      read = list(path, kind);
+      return read;
+    } finally {
+      if (read.known().isEmpty()) {
+        lists.remove(path, own);
+      }
+      own.answer().complete(read);
+    }
+  }
+
+  private Reading<List<PodSelector>> list(ApiPath path, ObjectKind kind) {
+    return items
+        .apply(path)
+        .map(all -> all.stream().flatMap(one -> PodSelector.read(kind, one).stream()).toList());
   }
 }

@@ -2,11 +2,15 @@ package io.acko.adapters.kubernetes.read;
 
 import static io.acko.domain.spec.ObjectKind.POD_DISRUPTION_BUDGET;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PodSelectorListsTest {
@@ -32,6 +36,32 @@ class PodSelectorListsTest {
     now += PodSelectorLists.CACHE_TIME.toNanos();
     lists.read("shop", POD_DISRUPTION_BUDGET);
     assertThat(requests).hasSize(3);
+  }
+
+  @Test
+  void readersShareAListThatIsStillBeingRead() throws InterruptedException {
+    AtomicInteger requestCount = new AtomicInteger();
+    CompletableFuture<Reading<List<JsonObject>>> slowAnswer = new CompletableFuture<>();
+    PodSelectorLists slow =
+        new PodSelectorLists(
+            _ -> {
+              requestCount.incrementAndGet();
+              return slowAnswer.join();
+            },
+            () -> now);
+    List<Thread> readers =
+        Stream.generate(
+                () -> Thread.startVirtualThread(() -> slow.read("shop", POD_DISRUPTION_BUDGET)))
+            .limit(5)
+            .toList();
+    await().until(() -> readers.stream().allMatch(one -> one.getState() == Thread.State.WAITING));
+
+    slowAnswer.complete(answer);
+    for (Thread reader : readers) {
+      reader.join();
+    }
+
+    assertThat(requestCount).hasValue(1);
   }
 
   @Test
