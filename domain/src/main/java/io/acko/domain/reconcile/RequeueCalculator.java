@@ -244,16 +244,22 @@ final class RequeueCalculator {
    */
   private static Requeue newMember(ReconcileDecision decision, ClusterStatus status, Instant now) {
     ObservedCluster observed = decision.observed();
+    DisruptionState history = status.operatorState().disruption();
     boolean isAboutToJoin =
-        status.operatorState().disruption().lastStable().stream()
-            .flatMap(
-                stable ->
-                    observed.pods().stream().filter(pod -> !stable.pods().containsKey(pod.name())))
+        observed.pods().stream()
+            .filter(pod -> isNewTo(history, pod.name()))
             .flatMap(pod -> observed.node(pod.name()).known().stream())
             .filter(node -> node.membership().member().is(false))
             .anyMatch(
                 node -> node.host().uptime().map(up -> up.compareTo(MAX_JOIN_TIME) < 0).is(true));
     return isAboutToJoin ? Requeue.at(now.plus(JOIN_POLL_INTERVAL)) : Requeue.ON_CHANGE;
+  }
+
+  /** A pod is also new if the cluster has recovered without it. */
+  private static boolean isNewTo(DisruptionState history, String pod) {
+    return history.lastStable().filter(stable -> !stable.pods().containsKey(pod)).isPresent()
+        || history.namespaces().values().stream()
+            .anyMatch(namespace -> !namespace.placements().stores().contains(pod));
   }
 
   /**

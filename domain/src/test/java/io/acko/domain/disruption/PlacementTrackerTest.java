@@ -15,8 +15,10 @@ import io.acko.domain.Clusters;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.facts.MinClusterSize;
 import io.acko.domain.disruption.records.NamespaceRecords;
+import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.placement.Placements;
+import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -287,6 +289,41 @@ class PlacementTrackerTest {
     cluster.withUnappliedSpec(PersistentClusters.edited(cluster.spec(), other));
 
     assertThat(holdersOf(cluster)).isEqualTo(pods("0 1 2"));
+  }
+
+  @Test
+  void newPodsThatCrashTogetherInTheirFillCannotStandInForEachOther() {
+    TestCluster cluster = stable(2, 2).withSpec(spec(4, 2));
+    pods("2 3").forEach(pod -> cluster.addPod(pod, 0, "A1"));
+    cluster.joined("A1").reporting(MIGRATIONS, "7").withHistoryUpdated();
+
+    pods("2 3").forEach(pod -> crash(cluster.pod(pod)));
+
+    Placements placements = records(cluster.withHistoryUpdated()).history().placements();
+    assertThat(placements.isComplete(pods("0 1 2"))).isFalse();
+    assertThat(placements.isComplete(pods("0 1 3"))).isFalse();
+  }
+
+  @ParameterizedTest(name = "it crashes: {0}")
+  @ValueSource(booleans = {false, true})
+  void podThatHasReturnedOnItsFilesCountsAsACopyUnlessItCrashesInItsFill(boolean crashes) {
+    TestCluster cluster = stable(3, 2);
+    cluster.pod("demo-0-2").restartContainer();
+    cluster.joined("A1").reporting(MIGRATIONS, "7").withHistoryUpdated();
+
+    if (crashes) {
+      crash(cluster.pod("demo-0-2"));
+    }
+
+    Placements placements = records(cluster.withHistoryUpdated()).history().placements();
+    assertThat(placements.isComplete(pods("0 2"))).isEqualTo(!crashes);
+    assertThat(placements.isComplete(pods("0 1"))).isTrue();
+  }
+
+  private static void crash(TestCluster.Pod pod) {
+    pod.restartContainer()
+        .failing(PodProblem.terminated(ObjectNames.SERVER_CONTAINER, "Error", 137, ""))
+        .server(ServerContainerState.ENDED);
   }
 
   private static List<String> holdersOf(TestCluster cluster) {

@@ -46,6 +46,13 @@ public record StoreInspection(
             .equals(store.rejoined());
   }
 
+  /** Returns whether the server that had rejoined on this store has crashed. */
+  public boolean hasFailedSinceRejoining() {
+    return store.rejoined().isPresent()
+        && !hasRejoined()
+        && observed.pod(pod).filter(ObservedPod::hasFailedContainer).isPresent();
+  }
+
   StoreState state() {
     if (store.emptied() || (!podRunsUnchanged() && (hasLostPvc() || wasRemovedWhileBroken()))) {
       return StoreState.GONE;

@@ -6,6 +6,7 @@ import io.acko.domain.disruption.records.FormedCluster;
 import io.acko.domain.disruption.records.NamespaceRecords;
 import io.acko.domain.disruption.records.NamespaceReports;
 import io.acko.domain.disruption.records.ServerFate;
+import io.acko.domain.disruption.records.StoreInspection;
 import io.acko.domain.disruption.records.StoreState;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.placement.Placement;
@@ -61,14 +62,20 @@ final class PlacementTracker {
   static NamespaceHistory withInterruptedFills(SafetyContext facts, NamespaceRecords records) {
     NamespaceHistory history = records.history();
     List<String> interrupted =
-        records.holders().stream()
-            .filter(pod -> records.fate(pod) == ServerFate.KILLED)
-            .filter(pod -> hasJoinedSinceStable(facts, records, pod))
-            .toList();
-    return interrupted.isEmpty() || !records.isProtected()
-        ? history
-        : history.withPlacements(
-            history.placements().and(history.placements().without(interrupted)));
+        records.holders().stream().filter(pod -> wasKilledInFill(facts, records, pod)).toList();
+    // Each server has lost other records, so none of them can stand in for another.
+    Placements placements = history.placements();
+    for (String pod : interrupted) {
+      placements = placements.and(placements.without(List.of(pod)));
+    }
+    return records.isProtected() ? history.withPlacements(placements) : history;
+  }
+
+  /** A server that has returned on its own files is also sent the records that it lacks. */
+  private static boolean wasKilledInFill(
+      SafetyContext facts, NamespaceRecords records, String pod) {
+    return (records.fate(pod) == ServerFate.KILLED && hasJoinedSinceStable(facts, records, pod))
+        || records.inspect(pod).filter(StoreInspection::hasFailedSinceRejoining).isPresent();
   }
 
   private static boolean hasJoinedSinceStable(

@@ -46,6 +46,7 @@ class AllEditsTest {
           "scale down, after unobserved migrations, long power loss of the lowest pod, operator returns",
           "scale down, after unobserved migrations, emptied volume of the lowest pod, operator stopped",
           "revert early: scale down, at the start, replaced machine of the lowest pod, operator runs",
+          "revert early: replace the rack .*, in the middle, long power loss of the highest pod, operator runs",
           "add a namespace, in the middle, (long power loss|emptied volume) of the highest pod, operator runs",
           "(revert: add|remove) a namespace, at the start, deletion of the lowest pod, operator runs",
           "raise the factor from 1, (just before|in the middle), long power loss of the lowest pod, operator runs");

@@ -150,7 +150,8 @@ final class OutageJudge implements MeshListener {
   private boolean couldServeWithRemovedPod() {
     return removedPodsMustReturn
         && cluster.operatorRuns()
-        && cluster.pods().stream().anyMatch(cluster::canBeBroughtBack)
+        && cluster.pods().stream()
+            .anyMatch(pod -> cluster.canBeBroughtBack(pod) && !erased.contains(pod))
         && accounts.areAllIn(cluster.data(presentOrRemoved()));
   }
 

@@ -47,6 +47,12 @@ class PastSequencesTest {
         "4 pods, then stop 3, then lose the volume of 1+2",
         "4 pods, then empty the volume of 3, meanwhile stop 2+3",
         "4 pods, then empty the volume of 3, meanwhile lose the volume of 2+3",
+        "4 pods, then empty the volume of 3, meanwhile crash 0+1+2+3",
+        "3 pods, then stop 2, then add two pods, meanwhile crash 3+4",
+        "3 pods, then stop 2, meanwhile add two pods, meanwhile crash 3+4",
+        "3 pods, then stop 2, meanwhile stop 1, then give up the missing volumes, meanwhile crash 1+2",
+        "3 pods, then remove a pod, meanwhile crash 1, meanwhile crash 1+2",
+        "3 pods, then remove a pod, then add two pods, meanwhile crash 2+3",
       })
   void keepsRecordsAndService(String name) {
     assertThat(SequenceRun.run(Sequence.parse(name), 1).failure()).isEmpty();
