@@ -14,6 +14,7 @@ import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.status.ClusterPhase;
+import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -99,16 +100,37 @@ class OutcomeEvaluatorTest {
   @CsvSource({"2, true", "60, false"})
   void pollsEverySecondWhileANewPodIsAboutToJoin(String uptime, boolean isPolledOften) {
     cluster.withSpec(TestCluster.spec(4)).replicas("demo-0", 4);
-    TestCluster.Pod added = cluster.addPod("demo-0-3", 0, "0").joining();
-    added.responses().set("statistics/cluster_is_member", "false").set("statistics/uptime", uptime);
+    cluster.addPod("demo-0-3", 0, "0").joining();
 
+    assertThat(pollIntervalWhileAlone("demo-0-3", uptime))
+        .isEqualTo(Duration.ofSeconds(isPolledOften ? 1 : 5));
+  }
+
+  @Test
+  void pollsEverySecondWhileAPodReturnsThatTheClusterHasRecoveredWithout() {
+    StableClusterSnapshot withAllPods =
+        cluster.operatorState().disruption().lastStable().orElseThrow();
+    cluster.scaledDownTo("demo-0", 2).replicas("demo-0", 3);
+    cluster.operatorState(
+        cluster.operatorState().withDisruption(state -> state.withStable(withAllPods)));
+    cluster.pod("demo-0-2").joining();
+
+    assertThat(pollIntervalWhileAlone("demo-0-2", "2")).isEqualTo(Duration.ofSeconds(1));
+  }
+
+  /** The other pods migrate slowly, which by itself needs a poll only every five seconds. */
+  private Duration pollIntervalWhileAlone(String pod, String uptime) {
+    cluster
+        .pod(pod)
+        .responses()
+        .set("statistics/cluster_is_member", "false")
+        .set("statistics/uptime", uptime);
     Duration wait = Duration.ZERO;
     for (int left = 4000; left > 3997; left--) {
       cluster.pod("demo-0-0").responses().set("statistics/migrate_partitions_remaining", "" + left);
       wait = reconcileAndWait();
     }
-
-    assertThat(wait).isEqualTo(Duration.ofSeconds(isPolledOften ? 1 : 5));
+    return wait;
   }
 
   private Duration reconcileAndWait() {
