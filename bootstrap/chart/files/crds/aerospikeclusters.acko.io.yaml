@@ -6169,6 +6169,10 @@ spec:
                                       node:
                                         description: "Kubernetes node of the pod."
                                         type: "string"
+                                      peersMayDropCopies:
+                                        description: "True if a later server has been\
+                                          \ in a cluster with more members than replicas."
+                                        type: "boolean"
                                       podUID:
                                         description: "UID of the pod."
                                         type: "string"
@@ -6579,6 +6583,10 @@ spec:
                                   node:
                                     description: "Kubernetes node of the pod."
                                     type: "string"
+                                  peersMayDropCopies:
+                                    description: "True if a later server has been\
+                                      \ in a cluster with more members than replicas."
+                                    type: "boolean"
                                   podUID:
                                     description: "UID of the pod."
                                     type: "string"

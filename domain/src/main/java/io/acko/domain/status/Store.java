@@ -18,13 +18,16 @@ import java.util.SortedMap;
  * @param emptied whether the records are known to be gone although the PVCs and the configuration
  *     are unchanged. That is so after a refill, or if the pod has started without its data files
  * @param rejoined the container ID of a later server that the operator has seen in a cluster
+ * @param peersMayDropCopies whether a later server has been in a cluster with more members than
+ *     replicas. Only there does a member drop the records that it has sent to this store
  */
 public record Store(
     RecordedServer server,
     SortedMap<String, Uid> pvcs,
     Optional<String> file,
     boolean emptied,
-    Optional<String> rejoined) {
+    Optional<String> rejoined,
+    boolean peersMayDropCopies) {
   public Store {
     pvcs = ImmutableSortedMap.copyOf(pvcs);
   }
@@ -32,7 +35,13 @@ public record Store(
   /** Creates a store that no later server has used. */
   public Store(
       RecordedServer server, SortedMap<String, Uid> pvcs, Optional<String> file, boolean emptied) {
-    this(server, pvcs, file, emptied, /* rejoined= */ Optional.empty());
+    this(
+        server,
+        pvcs,
+        file,
+        emptied,
+        /* rejoined= */ Optional.empty(),
+        /* peersMayDropCopies= */ false);
   }
 
   /** Returns whether the namespace is known to have a data file on a PVC. */
@@ -41,15 +50,17 @@ public record Store(
   }
 
   public Store withServer(RecordedServer other) {
-    return new Store(other, pvcs, file, emptied, rejoined);
+    return new Store(other, pvcs, file, emptied, rejoined, peersMayDropCopies);
   }
 
-  public Store withRejoined(Optional<String> container) {
-    return new Store(server, pvcs, file, emptied, container);
+  /** Records that a later server is in a cluster, which may have more members than replicas. */
+  public Store withRejoined(Optional<String> container, boolean hasMoreMembersThanReplicas) {
+    return new Store(
+        server, pvcs, file, emptied, container, peersMayDropCopies || hasMoreMembersThanReplicas);
   }
 
   /** Records that the store no longer has its records. */
   public Store asEmptied() {
-    return new Store(server, pvcs, file, /* emptied= */ true, rejoined);
+    return new Store(server, pvcs, file, /* emptied= */ true, rejoined, peersMayDropCopies);
   }
 }

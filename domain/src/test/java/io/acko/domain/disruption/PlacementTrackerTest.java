@@ -320,6 +320,18 @@ class PlacementTrackerTest {
     assertThat(placements.isComplete(pods("0 1"))).isTrue();
   }
 
+  @Test
+  void podThatCrashesInItsFillCountsAsACopyIfEveryMemberKeepsEveryRecord() {
+    TestCluster cluster = stable(3, 2).without("demo-0-1");
+    cluster.pod("demo-0-2").restartContainer();
+    cluster.joined("A1").reporting(MIGRATIONS, "7").withHistoryUpdated();
+
+    crash(cluster.pod("demo-0-2"));
+
+    Placements placements = records(cluster.withHistoryUpdated()).history().placements();
+    assertThat(placements.isComplete(pods("0 2"))).isTrue();
+  }
+
   private static void crash(TestCluster.Pod pod) {
     pod.restartContainer()
         .failing(PodProblem.terminated(ObjectNames.SERVER_CONTAINER, "Error", 137, ""))

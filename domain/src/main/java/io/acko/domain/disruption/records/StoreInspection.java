@@ -46,9 +46,12 @@ public record StoreInspection(
             .equals(store.rejoined());
   }
 
-  /** Returns whether the server that had rejoined on this store has crashed. */
-  public boolean hasFailedSinceRejoining() {
-    return store.rejoined().isPresent()
+  /**
+   * Returns whether a server that had rejoined on this store has crashed, and may have lost records
+   * that their senders have dropped.
+   */
+  public boolean mayHaveLostMigratedRecords() {
+    return store.peersMayDropCopies()
         && !hasRejoined()
         && observed.pod(pod).filter(ObservedPod::hasFailedContainer).isPresent();
   }

@@ -75,7 +75,7 @@ final class PlacementTracker {
   private static boolean wasKilledInFill(
       SafetyContext facts, NamespaceRecords records, String pod) {
     return (records.fate(pod) == ServerFate.KILLED && hasJoinedSinceStable(facts, records, pod))
-        || records.inspect(pod).filter(StoreInspection::hasFailedSinceRejoining).isPresent();
+        || records.inspect(pod).filter(StoreInspection::mayHaveLostMigratedRecords).isPresent();
   }
 
   private static boolean hasJoinedSinceStable(

@@ -95,20 +95,25 @@ final class StoreTracker {
    * judged their return, and a pod that joins later does not call that into question again.
    */
   static NamespaceHistory withRejoinedServers(SafetyContext facts, NamespaceRecords records) {
-    List<String> members =
+    List<List<String>> clusters =
         FormedCluster.allOf(facts.observed()).stream()
             .filter(FormedCluster::isFullyObserved)
-            .flatMap(cluster -> cluster.pods().stream())
-            .filter(records.stopped()::contains)
+            .map(FormedCluster::pods)
             .toList();
+    List<String> stopped = records.stopped();
     return records
         .history()
         .withEachStore(
             (pod, store) ->
-                members.contains(pod)
-                    ? store.withRejoined(
-                        facts.pod(pod).flatMap(one -> one.containers().containerRunId()))
-                    : store);
+                clusters.stream()
+                    .filter(members -> stopped.contains(pod) && members.contains(pod))
+                    .findFirst()
+                    .map(
+                        members ->
+                            store.withRejoined(
+                                facts.pod(pod).flatMap(one -> one.containers().containerRunId()),
+                                members.size() > records.reports().factor()))
+                    .orElse(store));
   }
 
   /** Records how each server has stopped, or where it runs, while its pod still shows that. */

@@ -268,7 +268,8 @@ final class RandomStatusGenerator {
         uids(),
         maybe(() -> random.nextBoolean() ? "" : text()),
         random.nextBoolean(),
-        maybe(this::text));
+        maybe(this::text),
+        random.nextBoolean());
   }
 
   private Disruption pendingDisruption() {

@@ -43,7 +43,10 @@ record NamespaceHistoryStatus(
       @JsonPropertyDescription("True if the pod has since started without these records.")
           Optional<Boolean> emptied,
       @JsonPropertyDescription("ID of a later server container that has been seen in a cluster.")
-          Optional<String> rejoined) {
+          Optional<String> rejoined,
+      @JsonPropertyDescription(
+              "True if a later server has been in a cluster with more members than replicas.")
+          Optional<Boolean> peersMayDropCopies) {
 
     /** An empty text would be left out of the status. */
     private static final String NO_FILE = "none";
@@ -58,7 +61,8 @@ record NamespaceHistoryStatus(
           mapValues(store.pvcs(), Uid::text),
           store.file().map(path -> path.isEmpty() ? NO_FILE : path),
           onlyIfTrue(store.emptied()),
-          store.rejoined());
+          store.rejoined(),
+          onlyIfTrue(store.peersMayDropCopies()));
     }
 
     private static Optional<Boolean> onlyIfTrue(boolean value) {
@@ -71,7 +75,8 @@ record NamespaceHistoryStatus(
           mapValues(pvcs, Uid::new),
           file.map(path -> path.equals(NO_FILE) ? "" : path),
           emptied.orElse(false),
-          rejoined);
+          rejoined,
+          peersMayDropCopies.orElse(false));
     }
   }
 

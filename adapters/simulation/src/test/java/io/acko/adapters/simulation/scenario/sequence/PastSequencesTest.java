@@ -53,6 +53,10 @@ class PastSequencesTest {
         "3 pods, then stop 2, meanwhile stop 1, then give up the missing volumes, meanwhile crash 1+2",
         "3 pods, then remove a pod, meanwhile crash 1, meanwhile crash 1+2",
         "3 pods, then remove a pod, then add two pods, meanwhile crash 2+3",
+        "3 pods, then stop 2, meanwhile crash 1, meanwhile crash 1",
+        "3 pods, then stop 2, meanwhile delete the StatefulSet, meanwhile crash 0+1",
+        "3 pods, then remove a pod, meanwhile stop 1, meanwhile crash 2",
+        "3 pods, then remove a pod, meanwhile cut off 1, meanwhile crash 0+2",
       })
   void keepsRecordsAndService(String name) {
     assertThat(SequenceRun.run(Sequence.parse(name), 1).failure()).isEmpty();
