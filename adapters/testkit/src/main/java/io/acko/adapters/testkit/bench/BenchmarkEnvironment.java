@@ -38,7 +38,10 @@ public final class BenchmarkEnvironment implements AutoCloseable {
   private static final String SIMULATED = "sim-";
   private static final long BETWEEN_LOOKS_MILLIS = 20;
   private static final int MIN_NODES = 4;
-  private static final int PODS_PER_NODE = 100;
+
+  /** A simulated node has 32 CPUs, and a pod requests half a CPU by default. */
+  private static final int PODS_PER_NODE = 60;
+
   private static final Duration SERVED_WITHIN = Duration.ofSeconds(30);
 
   /**
