@@ -183,9 +183,12 @@ public final class WipeOracle implements Oracle, MeshListener {
    * Returns whether a stable cluster of the running servers has all its replicas. A server that is
    * starting and has never had a cluster has accepted no write, so it does not count.
    */
-  private boolean isSurplus() {
+  private boolean isSurplus(Server wiped) {
     List<Server> running =
-        mesh.running().stream().filter(one -> one.clusterView().clusterGeneration() > 0).toList();
+        mesh.running().stream()
+            .filter(one -> one.clusterView().clusterGeneration() > 0)
+            .filter(one -> !wasLeftBehind(one, wiped))
+            .toList();
     return !running.isEmpty()
         && running.stream()
             .allMatch(
@@ -197,13 +200,23 @@ public final class WipeOracle implements Oracle, MeshListener {
                             running.size()));
   }
 
+  /** Returns whether a server is still cut off, and the wiped one was in a cluster without it. */
+  private static boolean wasLeftBehind(Server server, Server wiped) {
+    return server.isCutOff()
+        && !wiped.isCutOff()
+        && wiped.clusterView().size() > 0
+        && !wiped.clusterView().succession().contains(server.id());
+  }
+
   private static boolean hasReplicas(long factor, int servers) {
     return factor > 1 && factor <= servers;
   }
 
   private void check(Server server, NodeNamespace erased) {
     boolean isRepair = repaired.contains(server.startParameters().podUid());
-    if (!isRepair && !restarted.contains(server.startParameters().podUid()) && !isSurplus()) {
+    if (!isRepair
+        && !restarted.contains(server.startParameters().podUid())
+        && !isSurplus(server)) {
       violations.reportBlocking(
           this, "node " + server + " was wiped without a restart by the operator or a surplus");
     }

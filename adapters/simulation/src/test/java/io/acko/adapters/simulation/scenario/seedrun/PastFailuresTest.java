@@ -110,7 +110,8 @@ class PastFailuresTest {
     "a pod that has served alone loses its volume while another copies from it, short, 3010694",
     "a refused drain changed its figures in an idle cluster, routine, 91050250",
     "a pod starts empty while another new server has not joined yet, short, 93010974",
-    "the cluster grows while a required member is cut off, short, 94010759"
+    "the cluster grows while a required member is cut off, short, 94010759",
+    "a pod starts empty after its cluster has recovered from a cut-off server, swarm, 98010124"
   })
   void hasNoViolations(String situation, String profile, long seed) {
     SimulationResult outcome = Simulation.run(Scenario.of(Profile.parse(profile), seed));
