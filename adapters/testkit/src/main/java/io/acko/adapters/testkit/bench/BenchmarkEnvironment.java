@@ -39,8 +39,8 @@ public final class BenchmarkEnvironment implements AutoCloseable {
   private static final long BETWEEN_LOOKS_MILLIS = 20;
   private static final int MIN_NODES = 4;
 
-  /** A simulated node has 32 CPUs, and a pod requests half a CPU by default. */
-  private static final int PODS_PER_NODE = 60;
+  /** With the default requests, the memory of a simulated node is enough for 49 pods. */
+  private static final int PODS_PER_NODE = 40;
 
   private static final Duration SERVED_WITHIN = Duration.ofSeconds(30);
 
