@@ -107,6 +107,7 @@ record SoakSpec(
         image: %s
         size: %d
         rackConfig: %s
+        podSpec: {multiPodPerHost: true}
         enableDynamicConfigUpdate: %b
         aerospikeConfig:
           service:
@@ -136,7 +137,10 @@ record SoakSpec(
             volumes());
   }
 
-  /** The racks have no zones, so that one Kubernetes node is enough. */
+  /**
+   * The racks have no zones, and the pods may share a node, so that one Kubernetes node is enough.
+   * A change of the racks doubles the number of pods for a while.
+   */
   private String rackConfig() {
     return racks == 0
         ? "null"
