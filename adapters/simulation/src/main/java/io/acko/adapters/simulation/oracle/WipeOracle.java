@@ -214,9 +214,7 @@ public final class WipeOracle implements Oracle, MeshListener {
 
   private void check(Server server, NodeNamespace erased) {
     boolean isRepair = repaired.contains(server.startParameters().podUid());
-    if (!isRepair
-        && !restarted.contains(server.startParameters().podUid())
-        && !isSurplus(server)) {
+    if (!isRepair && !restarted.contains(server.startParameters().podUid()) && !isSurplus(server)) {
       violations.reportBlocking(
           this, "node " + server + " was wiped without a restart by the operator or a surplus");
     }
