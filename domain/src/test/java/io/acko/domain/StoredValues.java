@@ -19,12 +19,16 @@ final class StoredValues {
   private static final Set<String> VARYING_KEYS =
       Set.of("acko.io/manifest-digest", "generation", "managedFields");
 
-  /** A UID, a time, or the resource version in the JSON text of a template's snapshot. */
+  /**
+   * A UID, a time, the resource version in the JSON text of a template's snapshot, or the generated
+   * name of the operator's Kubernetes namespace.
+   */
   private static final Pattern VARYING_TEXT =
       Pattern.compile(
           "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"
               + "|\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z"
-              + "|(?<=resourceVersion\\\\\":\\\\\")\\d+");
+              + "|(?<=resourceVersion\\\\\":\\\\\")\\d+"
+              + "|(?<=acko.io/operator-namespace = \")[^\"]+");
 
   private StoredValues() {}
 
@@ -59,7 +63,7 @@ final class StoredValues {
         }
       }
       default ->
-          values.add(path + " = " + VARYING_TEXT.matcher(JsonPrinter.print(value)).replaceAll("*"));
+          values.add(VARYING_TEXT.matcher(path + " = " + JsonPrinter.print(value)).replaceAll("*"));
     }
   }
 }

@@ -12,7 +12,8 @@ class StoredValuesTest {
       """
       {"kind": "AerospikeCluster",
        "metadata": {"name": "demo", "generation": 7, "uid": "00000000-1111-2222-3333-444444444444",
-         "creationTimestamp": "2030-01-01T00:00:00Z", "annotations": {"acko.io/config-hash": "abc"}},
+         "creationTimestamp": "2030-01-01T00:00:00Z",
+         "annotations": {"acko.io/config-hash": "abc", "acko.io/operator-namespace": "acko-dpgnh"}},
        "spec": {"size": 3, "args": ["x", "y"], "storage": {}},
        "snapshot": "{\\"resourceVersion\\":\\"382\\"}",
        "status": {"podIP": "10.0.0.9"}}
@@ -28,6 +29,8 @@ class StoredValuesTest {
           "generation": 7 | "generation": 8 | true
           10.0.0.9        | 10.0.0.8        | true
           382             | 377             | true
+          acko-dpgnh      | acko-qjjmv      | true
+          operator-name   | other-name      | false
           podIP           | address         | false
           "abc"           | "abd"           | false
           config-hash     | other-hash      | false
