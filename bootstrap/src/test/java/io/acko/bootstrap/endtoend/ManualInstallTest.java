@@ -8,6 +8,7 @@ import io.acko.adapters.testkit.cluster.CrdStatus;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
 import io.acko.bootstrap.Wiring;
+import io.acko.bootstrap.docs.DocPages;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.io.IOException;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 @WithControlPlane(exclusive = true)
 class ManualInstallTest {
   private static final String RUN = "ACKO_TELEMETRY_PORT=0 acko run";
-  private static final String NAME = "aerospike-ce-kubernetes-operator";
 
   @TempDir private Path bin;
 
@@ -58,10 +58,7 @@ class ManualInstallTest {
       shell.runScript("acko webhook --install");
       runWithItsWebhook(shell, client);
       awaitEdit(shell, "failed calling webhook");
-      shell.runScript(
-          "kubectl delete mutatingwebhookconfigurations,validatingwebhookconfigurations"
-              + " -l app.kubernetes.io/name="
-              + NAME);
+      shell.runScript(emergencyCommandOfManual());
       awaitEdit(shell, "memory-3 patched");
 
       shell.runScript("acko crds | kubectl delete -f -");
@@ -69,6 +66,13 @@ class ManualInstallTest {
           .extracting(one -> one.getSpec().getNames().getKind())
           .containsExactly("PrometheusRule");
     }
+  }
+
+  private static String emergencyCommandOfManual() {
+    return DocPages.blocks("guide/install.md", "sh").stream()
+        .filter(block -> block.startsWith("kubectl delete mutatingwebhookconfigurations"))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** Saves a command's output. It runs in this process, because a JVM takes seconds to start. */
