@@ -109,8 +109,23 @@ class SimulateCommandTest {
 
   @Test
   @Tag("full")
-  void productionSamplePasses() {
-    assertThat(run(0, "samples/production.yaml")).containsPattern("lost machine +45% +OK");
+  void advisesAFillThatKeepsTheDeletes() {
+    assertThat(run(0, "samples/production.yaml").replaceAll("\\s+", " "))
+        .contains("upgrade 40% OK 0 records lost, 0 of 100 deleted records returned")
+        .contains("drain 40% OK", "lost machine 40% OK", "At 45%: LOSES DELETES");
+  }
+
+  @Test
+  @Tag("full")
+  void deletesThatReturnAtAnyFillFailOnlyIfTheUserAsksForThem() throws IOException {
+    String twoPods = Files.readString(Path.of("samples/file-3.yaml")).replace("size: 3", "size: 2");
+    String file = Files.writeString(folder.resolve("two.yaml"), twoPods).toString();
+
+    assertThat(run(0, file, "--fill", "0"))
+        .containsPattern("drain +0% +OK")
+        .contains("Deleted records return at any fill");
+    assertThat(run(1, file, "--fill", "0", "--deletes", "100"))
+        .containsPattern("drain +0% +LOSES DELETES");
   }
 
   @Test

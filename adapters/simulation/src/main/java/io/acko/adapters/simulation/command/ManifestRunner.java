@@ -23,9 +23,11 @@ import java.util.stream.Stream;
 
 /** Runs {@code acko simulate MANIFEST}: every scenario for every cluster of a file. */
 final class ManifestRunner {
+  static final int DEFAULT_DELETES = 100;
+
   private final TextWriter writer;
   private final Optional<Integer> fillPercent;
-  private final int deletes;
+  private final Optional<Integer> deletes;
   private final long seed;
   private final BiConsumer<String, Trial> details;
 
@@ -34,14 +36,15 @@ final class ManifestRunner {
    *
    * @param fillPercent how full the storage is; empty to search for the highest percentage that
    *     passes
-   * @param deletes how many records of each namespace are deleted before each event
+   * @param deletes how many records of each namespace are deleted before each event; empty for the
+   *     default
    * @param details called for each reported run before the verdicts are printed. Its first argument
    *     names the run, for use in a file name
    */
   ManifestRunner(
       TextWriter writer,
       Optional<Integer> fillPercent,
-      int deletes,
+      Optional<Integer> deletes,
       long seed,
       BiConsumer<String, Trial> details) {
     this.writer = writer;
@@ -104,11 +107,25 @@ final class ManifestRunner {
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       List<CompletableFuture<Trial>> started =
           Stream.of(StandardScenario.values())
-              .map(scenario -> new ScenarioTrials(scenario, cluster, deletes, seed))
-              .map(trials -> CompletableFuture.supplyAsync(() -> reported(trials), threads))
+              .map(event -> CompletableFuture.supplyAsync(() -> reported(event, cluster), threads))
               .toList();
       return started.stream().map(CompletableFuture::join).toList();
     }
+  }
+
+  /**
+   * If no fill keeps the deletes, as with two pods or {@code Keep}, the user still needs the fill
+   * that keeps the writes. Such a cluster therefore fails only if the user has asked for deletes.
+   */
+  private Trial reported(StandardScenario scenario, InputCluster cluster) {
+    ScenarioTrials trials =
+        new ScenarioTrials(scenario, cluster, deletes.orElse(DEFAULT_DELETES), seed);
+    Trial trial = reported(trials);
+    if (deletes.isPresent() || !trials.lostDeletesWhenEmpty()) {
+      return trial;
+    }
+    return reported(new ScenarioTrials(scenario, cluster, 0, seed))
+        .withNote("Deleted records return at any fill. Count them with --deletes 100.");
   }
 
   private Trial reported(ScenarioTrials trials) {

@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.command;
 
 import io.acko.adapters.simulation.report.ScenarioVerdict;
+import io.acko.adapters.simulation.report.ScenarioVerdict.Outcome;
 import io.acko.adapters.simulation.scenario.demo.StandardScenario;
 import io.acko.adapters.simulation.scenario.script.ScriptRunner;
 import io.acko.adapters.simulation.scenario.timeline.RunRecording;
@@ -35,7 +36,7 @@ final class ScenarioTrials {
    */
   record Trial(
       StandardScenario scenario, int fillPercent, RunRecording run, ScenarioVerdict verdict) {
-    private Trial withNote(String note) {
+    Trial withNote(String note) {
       return new Trial(scenario, fillPercent, run, verdict.withNote(note));
     }
   }
@@ -82,8 +83,14 @@ final class ScenarioTrials {
             : FILL_IS_NOT_THE_CAUSE);
   }
 
+  /** Returns whether a run at 0% has taken place, and has brought deleted records back. */
+  boolean lostDeletesWhenEmpty() {
+    Trial empty = trials.get(0);
+    return empty != null && empty.verdict().outcome() == Outcome.LOSES_DELETES;
+  }
+
   private OptionalInt searchBelow(int tooFull) {
-    return FillSearch.highest(scenario.estimatedFill(cluster), tooFull, this::survives);
+    return FillSearch.highest(scenario.estimatedFill(cluster, deletes), tooFull, this::survives);
   }
 
   /**

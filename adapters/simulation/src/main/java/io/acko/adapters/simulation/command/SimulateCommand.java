@@ -127,8 +127,10 @@ public final class SimulateCommand implements Callable<Integer> {
       description =
           "For a manifest, delete N records of each namespace before each event, and count those that return (at most "
               + MAX_DELETES
-              + ").")
-  private int deletes = 0;
+              + "; default: "
+              + ManifestRunner.DEFAULT_DELETES
+              + ", or 0 if they return at any fill).")
+  private Optional<Integer> deletes = Optional.empty();
 
   @Option(names = "--verbose", description = "Print the timeline of the demo or of each scenario.")
   private boolean verbose = false;
@@ -154,7 +156,7 @@ public final class SimulateCommand implements Callable<Integer> {
     if (fill.isPresent()) {
       throw new UsageException("--fill requires a manifest.");
     }
-    if (isGiven("--deletes")) {
+    if (deletes.isPresent()) {
       throw new UsageException("--deletes requires a manifest.");
     }
     if (profile.isPresent()) {
@@ -173,9 +175,9 @@ public final class SimulateCommand implements Callable<Integer> {
     if (fill.isPresent() && (fill.get() < 0 || fill.get() > 100)) {
       throw new UsageException("--fill is " + fill.get() + ". Use a percentage from 0 to 100.");
     }
-    if (deletes < 0 || deletes > MAX_DELETES) {
+    if (deletes.isPresent() && (deletes.get() < 0 || deletes.get() > MAX_DELETES)) {
       throw new UsageException(
-          "--deletes is " + deletes + ". Use a number from 0 to " + MAX_DELETES + ".");
+          "--deletes is " + deletes.get() + ". Use a number from 0 to " + MAX_DELETES + ".");
     }
     if (seeds > 0) {
       throw new UsageException("--seeds cannot be used with a manifest. Use --seed.");

@@ -32,6 +32,9 @@ public enum StandardScenario {
   /** The last percentage below the default of {@code stop-writes-used-pct}. */
   private static final int WRITABLE_PERCENT = 69;
 
+  /** About the usage up to which the other pods have the room that lets a pod start empty. */
+  private static final int ROOM_FOR_EMPTY_START_PERCENT = 63;
+
   private static final Duration LIMIT = Duration.ofHours(2);
   private static final Pattern PATCH_VERSION = Pattern.compile("(.*:[^/]*\\d\\.)(\\d{1,6})");
 
@@ -72,8 +75,12 @@ public enum StandardScenario {
    * with default settings. The estimate is only the starting point of the search for the real
    * limit.
    */
-  public int estimatedFill(InputCluster cluster) {
-    int pods = effectiveSpec(cluster).get("size").flatMap(JsonValue::asInteger).orElse(1);
+  public int estimatedFill(InputCluster cluster, int deletes) {
+    JsonObject spec = effectiveSpec(cluster);
+    int pods = spec.get("size").flatMap(JsonValue::asInteger).orElse(1);
+    if (deletes > 0 && pods > 2 && spec.get("storage").isPresent()) {
+      return ROOM_FOR_EMPTY_START_PERCENT * (pods - 1) / pods;
+    }
     // The other pods need extra room only after a lost machine, because a planned stop pauses
     // migrations. With only two pods, each pod already has all records.
     boolean othersTakeOver = this == LOST_MACHINE && pods > 2;
