@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * field have the same trace unless the operator reads that field.
  */
 final class LifecycleScenario {
+  private static final Duration SETTLING = Duration.ofMinutes(3);
   private static final Duration WHILE = Duration.ofMinutes(15);
 
   /** Longer than two failed trials of a default breaker. */
@@ -54,7 +55,9 @@ final class LifecycleScenario {
   static boolean differs(FieldVariation variation) {
     InitialSpec initialSpec = variation.initialSpec();
     return new LifecycleScenario(changed(variation)).live()
-        != USUAL.computeIfAbsent(initialSpec, LifecycleScenario::usual);
+            != USUAL.computeIfAbsent(initialSpec, LifecycleScenario::usual)
+        || new LifecycleScenario(changed(variation)).crashWithRecords()
+            != new LifecycleScenario(initialSpec).crashWithRecords();
   }
 
   private static boolean isHalfFull(InitialSpec initialSpec) {
@@ -98,6 +101,21 @@ final class LifecycleScenario {
     env.user().pods().stream().findFirst().ifPresent(this::loseNodeOf);
     env.user().deleteCluster();
     env.engine().run(WHILE);
+    return env.engine().trace().hash();
+  }
+
+  /** Some fields, such as the list of caches, matter only when records are lost. */
+  private long crashWithRecords() {
+    fixtures.begin(initialSpec);
+    env.operator().start();
+    env.engine().run(SETTLING);
+    BulkFill.to(env, 5);
+    env.engine().run(SETTLING);
+    for (StoredObject pod : env.user().pods()) {
+      env.aerospike().kill(pod.key());
+      env.kubernetes().crash(pod.key());
+    }
+    env.engine().run(SETTLING);
     return env.engine().trace().hash();
   }
 
