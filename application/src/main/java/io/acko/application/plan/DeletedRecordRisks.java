@@ -1,6 +1,5 @@
 package io.acko.application.plan;
 
-import io.acko.domain.aerospike.info.CommitLevel;
 import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
@@ -36,21 +35,22 @@ public final class DeletedRecordRisks {
   /**
    * Returns the risks.
    *
-   * @param before the spec that the pods run
+   * @param before the observed cluster with the spec that the pods run
    * @param cluster the observed cluster with the proposed spec
    * @param state the operator's state after its first reconcile with the proposed spec
    * @param simulated whether the cluster is a simulation, which has had no deletes
    */
   public static Stream<ChangeRisk> of(
-      ClusterSpec before,
+      ObservedCluster before,
       ObservedCluster cluster,
       List<PodImpact> pods,
       PersistedOperatorState state,
       boolean simulated,
       Instant now) {
+    SafetyContext facts = SafetyContext.of(cluster, state, now);
     return Stream.concat(
-        ofSettings(before, cluster.spec(), cluster.names()),
-        ofStops(before, SafetyContext.of(cluster, state, now), pods, simulated));
+        ofSettings(SafetyContext.of(before, state, now), facts),
+        ofStops(before.spec(), facts, pods, simulated));
   }
 
   /**
@@ -62,34 +62,41 @@ public final class DeletedRecordRisks {
         HAS_DELETES + keptBecause("the other pods have no room to copy a pod's records"));
   }
 
-  /** Returns a risk for each namespace whose pods no longer start empty because of the edit. */
-  private static Stream<ChangeRisk> ofSettings(
-      ClusterSpec before, ClusterSpec desired, ObjectNames names) {
-    return stored(desired, names).stream()
-        .filter(name -> keepingSetting(before, names, name).isEmpty())
-        .flatMap(
-            name ->
-                keepingSetting(desired, names, name).stream()
-                    .map(
-                        setting ->
-                            risk(
-                                name,
-                                "with %s, the pods keep their storage, so %s after every restart, drain or crash"
-                                    .formatted(setting, LastResort.DELETES_RETURN))));
+  /** Returns the risk of a change that takes away the room that a pod needs to start empty. */
+  static ChangeRisk losingRoom(String namespace) {
+    return afterChange(
+        namespace, "the other pods have no room to copy a pod's records", "a drain or crash");
   }
 
-  /** Returns the setting with which the user makes the pods keep their storage, if there is one. */
-  private static Optional<String> keepingSetting(
-      ClusterSpec spec, ObjectNames names, String namespace) {
-    if (spec.lifecycle().keepsOnRestart()) {
-      return Optional.of("spec.lifecycle.onPlannedRestart: Keep");
+  /** Returns a risk for each namespace whose pods no longer start empty because of the edit. */
+  private static Stream<ChangeRisk> ofSettings(SafetyContext before, SafetyContext desired) {
+    ObjectNames names = desired.observed().names();
+    List<String> storedBefore = stored(before.spec(), names);
+    return stored(desired.spec(), names).stream()
+        .filter(name -> !storedBefore.contains(name) || causeOfKeeping(before, name).isEmpty())
+        .flatMap(
+            name ->
+                causeOfKeeping(desired, name).stream()
+                    .map(cause -> afterChange(name, cause, "every restart, drain or crash")));
+  }
+
+  /** Returns why the spec makes the pods keep their storage, or empty if they can start empty. */
+  private static Optional<String> causeOfKeeping(SafetyContext facts, String namespace) {
+    LifecycleSettings lifecycle = facts.spec().lifecycle();
+    if (lifecycle.keepsOnRestart()) {
+      return Optional.of("spec.lifecycle.onPlannedRestart is Keep");
     }
-    if (spec.lifecycle().cacheNamespaces().contains(namespace)) {
-      return Optional.of("its entry in spec.lifecycle.cacheNamespaces");
+    if (lifecycle.cacheNamespaces().contains(namespace)) {
+      return Optional.of("spec.lifecycle.cacheNamespaces lists this namespace");
     }
-    return SurplusNamespaces.overridesCommitLevel(spec, names, namespace)
-        ? Optional.of("a " + CommitLevel.SETTING + " other than " + CommitLevel.ALL)
-        : Optional.empty();
+    return SurplusNamespaces.obstacle(facts, namespace);
+  }
+
+  private static ChangeRisk afterChange(String namespace, String cause, String events) {
+    return risk(
+        namespace,
+        "once this change is applied, %s. The pods then keep their storage, so %s after %s"
+            .formatted(cause, LastResort.DELETES_RETURN, events));
   }
 
   private static Stream<ChangeRisk> ofStops(

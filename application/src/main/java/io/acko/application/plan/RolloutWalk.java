@@ -13,12 +13,14 @@ import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.Effect;
 import io.acko.domain.disruption.facts.EffectClassifier;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.facts.SurplusNamespaces;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.dynamicconfig.DynamicSetting;
 import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.state.topology.SurplusRecords;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import io.acko.domain.status.RestartReason;
@@ -66,6 +68,7 @@ final class RolloutWalk {
     removals().forEach(this::remove);
     // On-demand restarts come last, when all changes of the spec have been applied.
     restarts().stream().filter(pod -> !isOutdated(pod)).forEach(this::restart);
+    capacity.ifPresent(this::checkRoomForEmptyStarts);
   }
 
   List<Assessment> steps() {
@@ -229,6 +232,14 @@ final class RolloutWalk {
       }
     }
     capacity = Optional.of(effects.getLast().completed());
+  }
+
+  /** Adds a risk for each namespace whose pods can start empty now, but not after the change. */
+  private void checkRoomForEmptyStarts(ClusterCapacity afterChange) {
+    SurplusNamespaces.withoutRoom(context, afterChange).stream()
+        .filter(SurplusRecords.allowed(context.observed())::contains)
+        .map(DeletedRecordRisks::losingRoom)
+        .forEach(risks::add);
   }
 
   /** Returns the pods to restart, rack by rack. Within a rack, the highest ordinal comes first. */

@@ -144,7 +144,8 @@ public final class PlanCluster {
     // applied only afterwards.
     boolean resumesFirst = next.observed().resource().hasStoppedForHibernation();
     ResumeImpact resume = new ResumeImpact(next.observed(), desiredSpec);
-    ClusterSpec before = resumesFirst ? next.observed().spec() : stored.spec();
+    ObservedCluster running = resumesFirst ? next.observed() : observed;
+    ClusterSpec before = running.spec();
     List<ConfigChangeImpact> configuration =
         resumesFirst
             ? resume.configuration()
@@ -175,7 +176,7 @@ public final class PlanCluster {
         new ArrayList<>(
             new ChangeRiskAnalyzer(before, desiredSpec, withNodeInfo.names())
                 .of(pods, configuration));
-    DeletedRecordRisks.of(before, withNodeInfo, pods, next.stateAlways(), simulated, now)
+    DeletedRecordRisks.of(running, withNodeInfo, pods, next.stateAlways(), simulated, now)
         .forEach(risks::add);
     risks.addAll(forecast.risks());
     return new ChangePreview(

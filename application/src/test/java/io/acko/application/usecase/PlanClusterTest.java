@@ -137,8 +137,10 @@ class PlanClusterTest {
     JsonObject config = spec.document().map("aerospikeConfig");
     Map<String, JsonObject> edits =
         Map.of(
-            "onPlannedRestart: Keep",
+            "onPlannedRestart is Keep",
             Doc.of("{lifecycle: {onPlannedRestart: Keep}}"),
+            "no more pods than replicas",
+            Doc.of("{size: 2}"),
             "cacheNamespaces",
             Doc.of("{lifecycle: {cacheNamespaces: [test]}}"),
             "write-commit-level-override",
@@ -152,7 +154,8 @@ class PlanClusterTest {
           assertThat(preview(running(spec, 3, 3), edited).risks())
               .singleElement()
               .satisfies(risk -> assertThat(risk.what()).contains(setting, "records can return"));
-          assertThat(preview(running(edited, 3, 3), image(edited)).risks()).isEmpty();
+          assertThat(preview(running(edited, edited.size(), edited.size()), image(edited)).risks())
+              .isEmpty();
         });
   }
 

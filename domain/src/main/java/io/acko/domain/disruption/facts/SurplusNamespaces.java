@@ -76,7 +76,7 @@ public final class SurplusNamespaces {
   }
 
   /** Returns whether the spec lets a server acknowledge a write before it has all its replicas. */
-  public static boolean overridesCommitLevel(
+  private static boolean overridesCommitLevel(
       ClusterSpec spec, ObjectNames names, String namespace) {
     return !specifiedCommitLevels(spec, names, namespace).allMatch(CommitLevel.ALL::equals);
   }

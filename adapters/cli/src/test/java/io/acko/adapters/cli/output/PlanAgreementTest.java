@@ -36,6 +36,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Plans a change of a filled cluster, applies it, and compares the plan with what the operator
@@ -274,6 +276,55 @@ class PlanAgreementTest {
     spec.override(
         spec.image(IMAGE).build().with("lifecycle", JsonObject.of("canary", JsonValue.of(true))));
     requireWait(Reason.AWAITING_CANARY_APPROVAL, "demo-0-0");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3, 0.1, 2, 2, the cluster has no more pods than replicas",
+    "3, 0.1, 3, 3, the cluster has no more pods than replicas",
+    "4, 0.4, 3, 2, the other pods have no room",
+    "4, 0.4, 4, 3, the other pods have no room"
+  })
+  void changeThatEndsEmptyStartsIsARiskForDeletes(
+      int size, double fill, int newSize, int newFactor, String cause) {
+    createStored(size, fill);
+    spec.size(newSize).replicationFactor(newFactor);
+
+    assertThat(requireCompletion().risks())
+        .singleElement()
+        .matches(risk -> risk.type() == ChangeRisk.Type.DELETED_RECORDS)
+        .satisfies(risk -> assertThat(risk.what()).contains(cause));
+    assertThat(deletesThatACrashReturns()).isPositive();
+  }
+
+  @Test
+  void scaleDownThatLeavesRoomIsNoRiskForDeletes() {
+    createStored(4, 0.2);
+    spec.size(3);
+
+    assertThat(requireCompletion().risks()).isEmpty();
+    assertThat(deletesThatACrashReturns()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 0.1", "3, 0.55"})
+  void riskForDeletesThatAChangeDoesNotCauseIsLeftOut(int size, double fill) {
+    createStored(size, fill);
+    spec.protoFdMax(20_000);
+
+    assertThat(plan().risks()).isEmpty();
+  }
+
+  private void createStored(int size, double fill) {
+    spec.size(size).pvcs(true).dynamicConfig(true);
+    cluster.withTimeout(TIMEOUT);
+    cluster.create().awaitReady().writeRecords(RECORDS).fill(fill).advance(Duration.ofMinutes(2));
+  }
+
+  private long deletesThatACrashReturns() {
+    cluster.advance(Duration.ofMinutes(2)).deleteRecords(50).advance(Duration.ofMinutes(1));
+    cluster.crashPod("demo-0-0").advance(Duration.ofMinutes(5));
+    return cluster.deletes().returned();
   }
 
   private void forbidHolds() {
