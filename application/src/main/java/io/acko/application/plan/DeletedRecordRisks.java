@@ -17,7 +17,10 @@ import io.acko.domain.status.DeleteHistory;
 import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -35,22 +38,25 @@ public final class DeletedRecordRisks {
   /**
    * Returns the risks.
    *
-   * @param before the observed cluster with the spec that the pods run
+   * @param stored the observed cluster with its stored spec
+   * @param running the spec that the pods run, which can be older during a hibernation
    * @param cluster the observed cluster with the proposed spec
    * @param state the operator's state after its first reconcile with the proposed spec
    * @param simulated whether the cluster is a simulation, which has had no deletes
    */
   public static Stream<ChangeRisk> of(
-      ObservedCluster before,
+      ObservedCluster stored,
+      ClusterSpec running,
       ObservedCluster cluster,
       List<PodImpact> pods,
       PersistedOperatorState state,
       boolean simulated,
       Instant now) {
     SafetyContext facts = SafetyContext.of(cluster, state, now);
+    Map<String, String> ended = endedProtections(SafetyContext.of(stored, state, now), facts);
     return Stream.concat(
-        ofSettings(SafetyContext.of(before, state, now), facts),
-        ofStops(before.spec(), facts, pods, simulated));
+        ended.entrySet().stream().map(one -> afterChange(one.getKey(), one.getValue())),
+        ofStops(running, facts, pods, simulated, ended.keySet()));
   }
 
   /**
@@ -64,20 +70,27 @@ public final class DeletedRecordRisks {
 
   /** Returns the risk of a change that takes away the room that a pod needs to start empty. */
   static ChangeRisk losingRoom(String namespace) {
-    return afterChange(
-        namespace, "the other pods have no room to copy a pod's records", "a drain or crash");
+    return afterChange(namespace, "the other pods have no room to copy a pod's records");
   }
 
-  /** Returns a risk for each namespace whose pods no longer start empty because of the edit. */
-  private static Stream<ChangeRisk> ofSettings(SafetyContext before, SafetyContext desired) {
-    ObjectNames names = desired.observed().names();
-    List<String> storedBefore = stored(before.spec(), names);
-    return stored(desired.spec(), names).stream()
-        .filter(name -> !storedBefore.contains(name) || causeOfKeeping(before, name).isEmpty())
-        .flatMap(
-            name ->
-                causeOfKeeping(desired, name).stream()
-                    .map(cause -> afterChange(name, cause, "every restart, drain or crash")));
+  /** Returns the cause for each namespace whose pods no longer start empty because of the edit. */
+  private static Map<String, String> endedProtections(SafetyContext before, SafetyContext desired) {
+    Map<String, String> causes = new TreeMap<>();
+    List<String> inFilesBefore = inFiles(before);
+    for (String name : inFiles(desired)) {
+      if (!inFilesBefore.contains(name) || causeOfKeeping(before, name).isEmpty()) {
+        causeOfKeeping(desired, name).ifPresent(cause -> causes.put(name, cause));
+      }
+    }
+    return causes;
+  }
+
+  /** Unlike {@link #stored}, this includes an emptyDir, which outlives a crash of the container. */
+  private static List<String> inFiles(SafetyContext facts) {
+    return NamespaceStorage.of(facts.spec(), facts.observed().names())
+        .filter(storage -> !storage.files().isEmpty() && !storage.startsEmpty())
+        .map(NamespaceStorage::name)
+        .toList();
   }
 
   /** Returns why the spec makes the pods keep their storage, or empty if they can start empty. */
@@ -89,18 +102,31 @@ public final class DeletedRecordRisks {
     if (lifecycle.cacheNamespaces().contains(namespace)) {
       return Optional.of("spec.lifecycle.cacheNamespaces lists this namespace");
     }
+    if (NamespaceStorage.of(facts.spec(), facts.observed().names())
+        .anyMatch(storage -> storage.name().equals(namespace) && storage.files().isEmpty())) {
+      return Optional.of("some pods keep this namespace only in memory");
+    }
     return SurplusNamespaces.obstacle(facts, namespace);
   }
 
-  private static ChangeRisk afterChange(String namespace, String cause, String events) {
+  private static ChangeRisk afterChange(String namespace, String cause) {
     return risk(
         namespace,
-        "once this change is applied, %s. The pods then keep their storage, so %s after %s"
-            .formatted(cause, LastResort.DELETES_RETURN, events));
+        "once this change is applied, %s, so %s whenever a pod starts from its old files, as it does after a crash"
+            .formatted(cause, LastResort.DELETES_RETURN));
   }
 
+  /**
+   * Returns the risks of the restarts or the hibernation.
+   *
+   * @param reported the namespaces whose obstacle to an empty start is already a risk of the edit
+   */
   private static Stream<ChangeRisk> ofStops(
-      ClusterSpec before, SafetyContext facts, List<PodImpact> pods, boolean simulated) {
+      ClusterSpec before,
+      SafetyContext facts,
+      List<PodImpact> pods,
+      boolean simulated,
+      Set<String> reported) {
     ObservedCluster cluster = facts.observed();
     ClusterResource resource = cluster.resource();
     if (has(pods, PodImpact.Action.HIBERNATE)) {
@@ -152,6 +178,7 @@ public final class DeletedRecordRisks {
     return Stream.concat(inOldFiles.stream(), notRefilled)
         .distinct()
         .filter(name -> !lifecycle.keepsOnRestart() && !lifecycle.cacheNamespaces().contains(name))
+        .filter(name -> !reported.contains(name))
         .filter(name -> simulated || history.isKnownIn(name))
         .flatMap(
             name ->

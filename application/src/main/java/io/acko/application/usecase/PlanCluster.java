@@ -144,8 +144,7 @@ public final class PlanCluster {
     // applied only afterwards.
     boolean resumesFirst = next.observed().resource().hasStoppedForHibernation();
     ResumeImpact resume = new ResumeImpact(next.observed(), desiredSpec);
-    ObservedCluster running = resumesFirst ? next.observed() : observed;
-    ClusterSpec before = running.spec();
+    ClusterSpec before = resumesFirst ? next.observed().spec() : stored.spec();
     List<ConfigChangeImpact> configuration =
         resumesFirst
             ? resume.configuration()
@@ -176,7 +175,7 @@ public final class PlanCluster {
         new ArrayList<>(
             new ChangeRiskAnalyzer(before, desiredSpec, withNodeInfo.names())
                 .of(pods, configuration));
-    DeletedRecordRisks.of(running, withNodeInfo, pods, next.stateAlways(), simulated, now)
+    DeletedRecordRisks.of(observed, before, withNodeInfo, pods, next.stateAlways(), simulated, now)
         .forEach(risks::add);
     risks.addAll(forecast.risks());
     return new ChangePreview(

@@ -160,6 +160,42 @@ class PlanClusterTest {
   }
 
   @Test
+  void endOfEmptyStartsIsNamedOnceIfThePodsAlsoRestart() {
+    ClusterSpec spec = Clusters.persistent(3);
+
+    ChangePreview preview = preview(running(spec, 3, 3), image(Clusters.persistent(2)));
+
+    assertThat(preview.risks()).singleElement().asString().contains("no more pods than replicas");
+  }
+
+  @Test
+  void endOfEmptyStartsIsARiskOnAnEmptyDirToo() {
+    JsonObject storage = onAFile("emptyDir").document().map("storage");
+    JsonObject spec = Clusters.persistent(3).document().with("storage", storage);
+    ClusterSpec smaller = ClusterSpec.read(spec.with("size", JsonValue.of(2)));
+
+    ChangePreview preview = preview(running(ClusterSpec.read(spec), 3, 3), smaller);
+
+    assertThat(preview.risks()).singleElement().asString().contains("after a crash");
+  }
+
+  @Test
+  void rackInMemoryEndsTheEmptyStartsOfTheOthers() {
+    ClusterSpec spec = Clusters.persistent(3);
+    JsonObject racks =
+        Doc.of(
+            """
+            {size: 6, rackConfig: {racks: [{id: 0}, {id: 1, aerospikeConfig: {namespaces: [
+              {name: test, replication-factor: 2, storage-engine: {type: memory, data-size: 1G}}]}}]}}
+            """);
+
+    ChangePreview preview =
+        preview(running(spec, 3, 3), ClusterSpec.read(spec.document().overlaidBy(racks)));
+
+    assertThat(preview.risks()).singleElement().asString().contains("only in memory");
+  }
+
+  @Test
   void unchangedClusterHasNoSteps() {
     ChangePreview preview = preview(running(3, 3), Clusters.spec(3));
 

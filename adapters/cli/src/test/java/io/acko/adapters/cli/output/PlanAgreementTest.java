@@ -315,6 +315,18 @@ class PlanAgreementTest {
     assertThat(plan().risks()).isEmpty();
   }
 
+  @Test
+  void editOfAHibernatedClusterCanBeARiskForDeletes() {
+    createStored(3, 0.1);
+    cluster.edit(edited -> edited.hibernated(true)).awaitPhase(ClusterPhase.HIBERNATED);
+    spec.hibernated(false);
+    assertThat(plan().risks()).isEmpty();
+
+    spec.keep(true);
+
+    assertThat(plan().risks()).singleElement().asString().contains("onPlannedRestart is Keep");
+  }
+
   private void createStored(int size, double fill) {
     spec.size(size).pvcs(true).dynamicConfig(true);
     cluster.withTimeout(TIMEOUT);
