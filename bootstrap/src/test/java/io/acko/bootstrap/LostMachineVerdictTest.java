@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -50,7 +51,7 @@ class LostMachineVerdictTest {
         InputFiles.read(List.of("-"), new ByteArrayInputStream(manifest.getBytes(UTF_8)));
     InputCluster cluster = InputCluster.all(resources, "default", "-").getFirst();
     var script =
-        StandardScenario.LOST_MACHINE.script(cluster, fill, /* deletes= */ 0, /* seed= */ 1);
+        StandardScenario.LOST_MACHINE.script(cluster, fill, /* deletes= */ Map.of(), /* seed= */ 1);
     return ScenarioVerdict.of(ScriptRunner.run(script, "test")).outcome();
   }
 }

@@ -117,13 +117,34 @@ class SimulateCommandTest {
 
   @Test
   @Tag("full")
-  void deletesThatReturnAtAnyFillFailOnlyIfTheUserAsksForThem() throws IOException {
+  void cacheDoesNotHideTheLimitOfAnotherNamespace() throws IOException {
+    String mixed =
+        Files.readString(Path.of("samples/file-3.yaml"))
+            .replace("filesize: 4G", "filesize: 2G")
+            .replace("  size: 3\n", "  size: 3\n  lifecycle: {cacheNamespaces: [sessions]}\n")
+            .replace(
+                "    logging:",
+                """
+                      - name: sessions
+                        storage-engine: {type: device, file: /opt/aerospike/data/s.dat, filesize: 2G}
+                    logging:\
+                """);
+    String file = Files.writeString(folder.resolve("mixed.yaml"), mixed).toString();
+
+    assertThat(run(1, file, "--fill", "45").replaceAll("\\s+", " "))
+        .contains("drain 45% LOSES DELETES", "Keep the storage at most 40% full")
+        .contains("Deleted records of namespace sessions return even");
+  }
+
+  @Test
+  @Tag("full")
+  void deletesThatAlwaysReturnFailOnlyIfTheUserAsksForThem() throws IOException {
     String twoPods = Files.readString(Path.of("samples/file-3.yaml")).replace("size: 3", "size: 2");
     String file = Files.writeString(folder.resolve("two.yaml"), twoPods).toString();
 
     assertThat(run(0, file, "--fill", "0"))
         .containsPattern("drain +0% +OK")
-        .contains("Deleted records return at any fill");
+        .contains("Deleted records of namespace test return even with almost empty storage");
     assertThat(run(1, file, "--fill", "0", "--deletes", "100"))
         .containsPattern("drain +0% +LOSES DELETES");
   }

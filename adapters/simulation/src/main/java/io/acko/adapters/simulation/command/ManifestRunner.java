@@ -1,5 +1,7 @@
 package io.acko.adapters.simulation.command;
 
+import static java.util.stream.Collectors.toMap;
+
 import io.acko.adapters.crd.yaml.ParsedResource;
 import io.acko.adapters.simulation.command.ScenarioTrials.Trial;
 import io.acko.adapters.simulation.report.ScenarioVerdict;
@@ -114,18 +116,41 @@ final class ManifestRunner {
   }
 
   /**
-   * If no fill keeps the deletes, as with two pods or {@code Keep}, the user still needs the fill
-   * that keeps the writes. Such a cluster therefore fails only if the user has asked for deletes.
+   * If no fill keeps the deletes of a namespace, as with two pods or in a cache, the user still
+   * needs the fill that keeps the writes, and the deletes of another namespace. Such a namespace
+   * therefore fails only if the user has asked for deletes.
    */
   private Trial reported(StandardScenario scenario, InputCluster cluster) {
-    ScenarioTrials trials =
-        new ScenarioTrials(scenario, cluster, deletes.orElse(DEFAULT_DELETES), seed);
+    List<String> namespaces = StandardScenario.namespaces(cluster);
+    ScenarioTrials trials = deletingIn(namespaces, scenario, cluster);
     Trial trial = reported(trials);
     if (deletes.isPresent() || !trials.lostDeletesWhenEmpty()) {
       return trial;
     }
-    return reported(new ScenarioTrials(scenario, cluster, 0, seed))
-        .withNote("Deleted records return at any fill. Count them with --deletes 100.");
+    List<String> losing =
+        namespaces.stream()
+            .filter(name -> namespaces.size() == 1 || losesDeletes(name, scenario, cluster))
+            .toList();
+    if (losing.isEmpty()) {
+      return trial;
+    }
+    List<String> keeping = namespaces.stream().filter(name -> !losing.contains(name)).toList();
+    return reported(deletingIn(keeping, scenario, cluster))
+        .withNote(
+            "Deleted records of namespace %s return even with almost empty storage. Count them with --deletes 100."
+                .formatted(String.join(" and ", losing)));
+  }
+
+  private boolean losesDeletes(String namespace, StandardScenario scenario, InputCluster cluster) {
+    Trial empty = deletingIn(List.of(namespace), scenario, cluster).at(0);
+    return empty.verdict().outcome() == Outcome.LOSES_DELETES;
+  }
+
+  private ScenarioTrials deletingIn(
+      List<String> namespaces, StandardScenario scenario, InputCluster cluster) {
+    int count = deletes.orElse(DEFAULT_DELETES);
+    return new ScenarioTrials(
+        scenario, cluster, namespaces.stream().collect(toMap(name -> name, _ -> count)), seed);
   }
 
   private Trial reported(ScenarioTrials trials) {

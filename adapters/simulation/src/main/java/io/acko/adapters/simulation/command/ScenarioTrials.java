@@ -9,6 +9,7 @@ import io.acko.adapters.ui.file.InputCluster;
 import io.acko.domain.status.Category;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Reason;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,7 +28,7 @@ final class ScenarioTrials {
 
   private final StandardScenario scenario;
   private final InputCluster cluster;
-  private final int deletes;
+  private final Map<String, Integer> deletes;
   private final long seed;
   private final NavigableMap<Integer, Trial> trials = new TreeMap<>();
 
@@ -41,7 +42,8 @@ final class ScenarioTrials {
     }
   }
 
-  ScenarioTrials(StandardScenario scenario, InputCluster cluster, int deletes, long seed) {
+  ScenarioTrials(
+      StandardScenario scenario, InputCluster cluster, Map<String, Integer> deletes, long seed) {
     this.deletes = deletes;
     this.scenario = scenario;
     this.cluster = cluster;

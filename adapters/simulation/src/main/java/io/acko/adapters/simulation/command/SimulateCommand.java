@@ -129,7 +129,7 @@ public final class SimulateCommand implements Callable<Integer> {
               + MAX_DELETES
               + "; default: "
               + ManifestRunner.DEFAULT_DELETES
-              + ", or 0 if they return at any fill).")
+              + ", or 0 where even almost empty storage returns them).")
   private Optional<Integer> deletes = Optional.empty();
 
   @Option(names = "--verbose", description = "Print the timeline of the demo or of each scenario.")

@@ -5,11 +5,14 @@ import io.acko.adapters.simulation.scenario.script.ScriptAction;
 import io.acko.adapters.simulation.scenario.script.ScriptEvent;
 import io.acko.adapters.simulation.scenario.script.ScriptedNodes;
 import io.acko.adapters.ui.file.InputCluster;
+import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.spec.ClusterSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -46,9 +49,10 @@ public enum StandardScenario {
   /**
    * Returns this scenario for a valid cluster.
    *
-   * @param deletes how many records of each namespace are deleted before the event
+   * @param deletes how many records are deleted before the event, by Aerospike namespace
    */
-  public Script script(InputCluster cluster, int fillPercent, int deletes, long seed) {
+  public Script script(
+      InputCluster cluster, int fillPercent, Map<String, Integer> deletes, long seed) {
     JsonObject spec = running(cluster.withDefaults(Optional.empty()).map("spec"));
     JsonObject effective = effectiveSpec(cluster);
     ScriptAction action =
@@ -75,16 +79,22 @@ public enum StandardScenario {
    * with default settings. The estimate is only the starting point of the search for the real
    * limit.
    */
-  public int estimatedFill(InputCluster cluster, int deletes) {
+  public int estimatedFill(InputCluster cluster, Map<String, Integer> deletes) {
     JsonObject spec = effectiveSpec(cluster);
     int pods = spec.get("size").flatMap(JsonValue::asInteger).orElse(1);
-    if (deletes > 0 && pods > 2 && spec.get("storage").isPresent()) {
+    boolean hasDeletes = deletes.values().stream().anyMatch(count -> count > 0);
+    if (hasDeletes && pods > 2 && spec.get("storage").isPresent()) {
       return ROOM_FOR_EMPTY_START_PERCENT * (pods - 1) / pods;
     }
     // The other pods need extra room only after a lost machine, because a planned stop pauses
     // migrations. With only two pods, each pod already has all records.
     boolean othersTakeOver = this == LOST_MACHINE && pods > 2;
     return othersTakeOver ? WRITABLE_PERCENT * (pods - 1) / pods : WRITABLE_PERCENT;
+  }
+
+  /** Returns the Aerospike namespaces of a valid cluster, including those of its template. */
+  public static List<String> namespaces(InputCluster cluster) {
+    return List.copyOf(ServerConfig.namespaceNames(ClusterSpec.read(effectiveSpec(cluster))));
   }
 
   private static JsonObject effectiveSpec(InputCluster cluster) {

@@ -51,10 +51,13 @@ public record Script(
   public record Writer(String namespace, int keys, Duration pause, int deletes) {
     private static final int DEFAULT_KEYS = 100;
 
-    /** Returns the default clients of a spec. */
-    public static List<Writer> forEachNamespace(JsonObject spec, int deletes) {
+    /** Returns the default clients of a spec, with the number of deletes for each namespace. */
+    public static List<Writer> forEachNamespace(JsonObject spec, Map<String, Integer> deletes) {
       return ServerConfig.namespaceNames(ClusterSpec.read(spec)).stream()
-          .map(name -> new Writer(name, DEFAULT_KEYS, Duration.ofSeconds(1), deletes))
+          .map(
+              name ->
+                  new Writer(
+                      name, DEFAULT_KEYS, Duration.ofSeconds(1), deletes.getOrDefault(name, 0)))
           .toList();
     }
   }
