@@ -22,7 +22,8 @@ jobs:
         # All parts of .ci/parts.
         part: [default, control-plane, slow, seeds, crashes, planted-bugs, spec-fields, sequences, edits, others, packages, mutation]
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    # The part "mutation" needs more than an hour on two cores.
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
