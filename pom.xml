@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.acko</groupId>
   <artifactId>acko</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>acko</name>
   <description>A Kubernetes operator for Aerospike Community Edition with a pure core</description>

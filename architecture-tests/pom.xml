@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.acko</groupId>
     <artifactId>acko</artifactId>
-    <version>0.2.0</version>
+    <version>0.3.0</version>
   </parent>
   <artifactId>acko-architecture-tests</artifactId>
   <name>acko architecture tests</name>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>io.acko</groupId>
     <artifactId>acko-adapters</artifactId>
-    <version>0.2.0</version>
+    <version>0.3.0</version>
   </parent>
   <artifactId>acko-port-contracts</artifactId>
   <name>acko port contracts</name>

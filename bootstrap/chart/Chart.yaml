@@ -2,8 +2,8 @@ apiVersion: v2
 name: acko
 description: A Kubernetes operator for Aerospike Community Edition
 type: application
-version: 0.2.0
-appVersion: 0.2.0
+version: 0.3.0
+appVersion: 0.3.0
 kubeVersion: ">=1.30.0-0"
 keywords: [aerospike, database, nosql, operator]
 # .ci/package-chart appends the image and the links, so annotations must come last.

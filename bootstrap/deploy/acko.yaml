@@ -303,7 +303,7 @@ spec:
         app.kubernetes.io/name: aerospike-ce-kubernetes-operator
       annotations:
         # ACKO_JOB_IMAGE reads it from here, where kustomize can replace it with the image.
-        acko.io/job-image: "acko:0.2.0"
+        acko.io/job-image: "acko:0.3.0"
     spec:
       serviceAccountName: aerospike-ce-kubernetes-operator
       terminationGracePeriodSeconds: 35
@@ -320,7 +320,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: manager
-          image: "acko:0.2.0"
+          image: "acko:0.3.0"
           imagePullPolicy: IfNotPresent
           args: [run]
           env:

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class BreakerTest {
   final CircuitBreakerConfig config = CircuitBreakerConfig.DEFAULT;
-  final ReconcileInputHash input = ReconcileInputHash.of("uid", 1, "", "0.2.0");
+  final ReconcileInputHash input = ReconcileInputHash.of("uid", 1, "", "0.3.0");
   final Instant now = Instant.EPOCH;
 
   @Test

@@ -47,6 +47,11 @@ public record FrozenRelease(String version) {
     return Optional.ofNullable(System.getProperty("release.freeze")).map(FrozenRelease::new);
   }
 
+  /** Returns the directory with the files of this release. */
+  public Path directory() {
+    return DIRECTORY.resolve(version);
+  }
+
   /** Returns whether this release has the file. */
   public boolean has(String name) {
     return Files.exists(file(name));
@@ -80,6 +85,6 @@ public record FrozenRelease(String version) {
   }
 
   private Path file(String name) {
-    return DIRECTORY.resolve(version).resolve(name + ".jsonl");
+    return directory().resolve(name + ".jsonl");
   }
 }

@@ -63,7 +63,7 @@ public final class OperatorModule extends AbstractModule {
    * The operator version. The circuit breaker includes it in the hash with which it detects that
    * the input of a reconcile has changed, so an operator upgrade counts as such a change.
    */
-  public static final String VERSION = "0.2.0";
+  public static final String VERSION = "0.3.0";
 
   /**
    * Every request has a much shorter timeout, so only a reconcile that hangs reaches this limit.
