@@ -84,6 +84,7 @@
     <concurrent.jvmArgs>${optimizing.jit} -XX:+UseSerialGC -XX:+UseCompactObjectHeaders -Xms1g -Xmx1g -Xmn400m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages --enable-native-access=ALL-UNNAMED ${junit.concurrency}</concurrent.jvmArgs>
 
     <fabric8.version>8.0.0</fabric8.version>
+    <jackson.version>3.2.4</jackson.version>
     <aerospike.version>8.0.0</aerospike.version>
     <aircompressor.version>2.0.3</aircompressor.version>
     <cron-utils.version>9.2.1</cron-utils.version>
@@ -113,6 +114,14 @@
 
   <dependencyManagement>
     <dependencies>
+      <!-- fabric8 is built with Jackson 3.2.3, which has known vulnerabilities. The first imported BOM wins. -->
+      <dependency>
+        <groupId>tools.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>io.fabric8</groupId>
         <artifactId>kubernetes-client-bom</artifactId>
@@ -141,12 +150,13 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- Pinned for dependency convergence. Jackson stays on the version that fabric8 is built with. -->
+      <!-- Jackson's BOM names 3.2.4 of this module, which could not be resolved. Only the generator of the CRDs uses it. -->
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
-        <artifactId>jackson-annotations</artifactId>
-        <version>2.22</version>
+        <groupId>tools.jackson.module</groupId>
+        <artifactId>jackson-module-jsonSchema</artifactId>
+        <version>3.2.3</version>
       </dependency>
+      <!-- Pinned for dependency convergence. -->
       <dependency>
         <groupId>com.squareup.okhttp3</groupId>
         <artifactId>okhttp-bom</artifactId>
