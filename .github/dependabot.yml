@@ -8,7 +8,7 @@ updates:
     cooldown: {default-days: 7}
     groups:
       maven: {update-types: [minor, patch]}
-    # These need Maven 3.9. The runners have it, so CI would not notice that the build breaks on Maven 3.8.
+    # These need Maven 3.9, and .ci/tools pins Maven 3.8.
     ignore:
       - {dependency-name: "org.apache.maven.plugins:maven-surefire-plugin", versions: ["[3.7,)"]}
       - {dependency-name: "org.apache.maven.plugins:maven-failsafe-plugin", versions: ["[3.7,)"]}

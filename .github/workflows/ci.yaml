@@ -78,6 +78,10 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          init-shell: none
+      - run: .ci/tools mvn >>"$GITHUB_PATH"
       - name: Build the libraries, and the image for amd64 and arm64
         run: |
           base=$(sed -n 's|.*<image.base>\(.*\)</image.base>|\1|p' bootstrap/pom.xml)
@@ -205,7 +209,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
           init-shell: none
-      - run: .ci/tools helm >>"$GITHUB_PATH"
+      - run: .ci/tools helm mvn >>"$GITHUB_PATH"
       - name: Install the operator as the quick start does
         run: bootstrap/bin/install-local --image-archive target/release/image-amd64.tar
       - name: Install the Python client for the program in the documentation

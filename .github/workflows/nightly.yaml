@@ -62,6 +62,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
           init-shell: none
+      - run: .ci/tools mvn >>"$GITHUB_PATH"
       - run: mvn --batch-mode -pl bootstrap -am -DskipTests package jib:buildTar
       - run: micromamba create --yes --prefix "$RUNNER_TEMP/scanner" --channel conda-forge grype
       - run: '"$RUNNER_TEMP/scanner/bin/grype" docker-archive:bootstrap/target/acko-image.tar --only-fixed --fail-on high'
@@ -84,6 +85,10 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          init-shell: none
+      - run: .ci/tools mvn >>"$GITHUB_PATH"
       # The step ends before the job does, which leaves time to save the reports.
       - name: Run with inputs that no earlier run has used
         id: tests
@@ -146,7 +151,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
         with:
           init-shell: none
-      - run: .ci/tools helm >>"$GITHUB_PATH"
+      - run: .ci/tools helm mvn >>"$GITHUB_PATH"
       - name: Build and install the operator as the quick start does
         run: bootstrap/bin/install-local
       - name: Route pod addresses to the node
