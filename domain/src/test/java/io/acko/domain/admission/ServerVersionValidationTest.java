@@ -55,23 +55,27 @@ class ServerVersionValidationTest {
       ce-8.1     | service: {new-threads: 4}                     |
       8.1.2      | service: {new-threads: 4}                     |
       8.1.1      | service: {new-threads: 4}                     | config-unknown-name
-      ce-8.1.2.0_1 | service: {new-threads: 4}                     | config-unknown-name
-      ce-8.1.2.1_1 | service: {new-threads: 4}                     |
-      ce-8.0.0.15 | service: {new-threads: 4}                     | config-unknown-name
-      ce-8.0.0.16 | service: {new-threads: 4}                     |
+      ce-8.1.2.5_1 | service: {new-threads: 4}                     | config-unknown-name
+      ce-8.1.2.6_1 | service: {new-threads: 4}                     |
+      ce-8.0.0.20 | service: {new-threads: 4}                     | config-unknown-name
+      ce-8.0.0.21 | service: {new-threads: 4}                     |
+      ce-8.1.2.5 | network: {service: {addresses: [any]}}        | config-unknown-name
+      ce-8.2.0.0 | logging: [{name: console, context: usage info}] | config-value-invalid
+      ce-8.2.1.0 | logging: [{name: console, context: usage info}] |
+      ce-8.2.0.0 | service: {new-threads: 4}                     | config-unknown-name
       ce-8.2.0.2 | service: {new-threads: 4}                     |
       ce-8.0.0.16 | mod-lua: {allow-unsafe-lua: false}            | config-not-yet-known
       ce-8.0.0.17 | mod-lua: {allow-unsafe-lua: false}            |
       ce-8.1.2.1 | mod-lua: {allow-unsafe-lua: false}            | config-not-yet-known
       ce-8.1.2.2 | mod-lua: {allow-unsafe-lua: false}            |
       3f9c2ab    | mod-lua: {allow-unsafe-lua: false}            |
-      ce-8.1.2.5 | service: {info-threads: 512}                  | config-value-invalid
-      ce-8.1.2.5 | service: {transaction-queues: 4}              | config-obsolete-name
-      ce-8.1.2.5 | xdr: {}                                       | config-enterprise-section
-      ce-8.1.2.5 | tls: {}                                       | config-unknown-name
-      ce-8.1.2.5 | network: {service: {acess-address: a}}        | config-unknown-name
-      ce-8.1.2.5 | network: {service: {public-address: a}}       | config-unknown-name
-      ce-8.1.2.5 | network: {service: {host: MY_POD_NAME}}       | config-unknown-name
+      ce-8.1.2.6 | service: {info-threads: 512}                  | config-value-invalid
+      ce-8.1.2.6 | service: {transaction-queues: 4}              | config-obsolete-name
+      ce-8.1.2.6 | xdr: {}                                       | config-enterprise-section
+      ce-8.1.2.6 | tls: {}                                       | config-unknown-name
+      ce-8.1.2.6 | network: {service: {acess-address: a}}        | config-unknown-name
+      ce-8.1.2.6 | network: {service: {public-address: a}}       | config-unknown-name
+      ce-8.1.2.6 | network: {service: {host: MY_POD_NAME}}       | config-unknown-name
       3f9c2ab    | service: {new-threads: 4}                     | config-unknown-name
       v1.4.2     | service: {info-threads: 4}                    |
       ce-9.0.0.0 | xdr: {}                                       | config-enterprise-section
@@ -121,8 +125,8 @@ class ServerVersionValidationTest {
       sandbox: {}                | sandbox { }        | remove it
       """)
   void patchReleaseGetsUnknownSettingsThroughARestart(String config, String rendered, String fix) {
-    AdmissionRequest request = request("ce-8.1.2.5", config);
-    ClusterSpec before = ClusterSpec.read(request("ce-8.1.2.5", "").after().map("spec"));
+    AdmissionRequest request = request("ce-8.1.2.6", config);
+    ClusterSpec before = ClusterSpec.read(request("ce-8.1.2.6", "").after().map("spec"));
     ClusterSpec spec = ClusterSpec.read(request.after().map("spec"));
     ServerConfig changed = ServerConfig.of(spec, Rack.IMPLICIT);
 
@@ -130,7 +134,7 @@ class ServerVersionValidationTest {
     assertThat(SpecValidator.validate(request).warnings())
         .allMatch(one -> one.rule().equals("config-left-to-server"))
         .noneMatch(one -> one.text().contains(". "))
-        .anyMatch(one -> one.message().contains("8.1.2.0") && one.fix().contains(fix));
+        .anyMatch(one -> one.message().contains("8.1.2.5") && one.fix().contains(fix));
     assertThat(changed.render(NAMES, spec, List.of())).containsIgnoringWhitespaces(rendered);
     assertThat(ServerConfig.of(before, Rack.IMPLICIT).changeTo(changed, NAMES, spec).impact())
         .isEqualTo(ChangeImpact.RESTART);
@@ -152,7 +156,7 @@ class ServerVersionValidationTest {
       namespaces: [{name: a, $MEM, write-commit-level-override: mastr}] | off, master, all
       """)
   void obviousMisspellingIsAnErrorOnANewerServer(String config, String advice) {
-    for (String tag : List.of("ce-8.1.2.5", NEWER)) {
+    for (String tag : List.of("ce-8.1.2.6", NEWER)) {
       assertThat(SpecValidator.validate(request(tag, config)))
           .isInstanceOfSatisfying(
               AdmissionResult.Denied.class,
@@ -180,7 +184,7 @@ class ServerVersionValidationTest {
     String template =
         """
         {metadata: {name: base},
-         spec: {image: "aerospike:ce-8.1.2.5", aerospikeConfig: {namespaceDefaults: {defualt-ttl: 0}}}}
+         spec: {image: "aerospike:ce-8.1.2.6", aerospikeConfig: {namespaceDefaults: {defualt-ttl: 0}}}}
         """;
     AdmissionRequest request =
         AdmissionRequest.of(
@@ -205,9 +209,9 @@ class ServerVersionValidationTest {
   @CsvSource({"all, DYNAMIC", "quorum, RESTART"})
   void unknownChoiceOfADynamicParameterNeedsARestart(String choice, ChangeImpact impact) {
     String config = "namespaces: [{name: a, $MEM, write-commit-level-override: ";
-    AdmissionRequest request = request("ce-8.1.2.5", config + choice + "}]");
+    AdmissionRequest request = request("ce-8.1.2.6", config + choice + "}]");
     ClusterSpec before =
-        ClusterSpec.read(request("ce-8.1.2.5", config + "master}]").after().map("spec"));
+        ClusterSpec.read(request("ce-8.1.2.6", config + "master}]").after().map("spec"));
     ClusterSpec after = ClusterSpec.read(request.after().map("spec"));
     ServerConfig changed = ServerConfig.of(after, Rack.IMPLICIT);
 

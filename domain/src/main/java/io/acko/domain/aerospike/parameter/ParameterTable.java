@@ -26,13 +26,12 @@ import java.util.stream.Stream;
 public final class ParameterTable {
   private static final SortedMap<ServerVersion, ParameterTable> KNOWN = known();
   private static final ServerVersion NEWEST_KNOWN =
-      KNOWN.lastEntry().getValue().sources.getLast().withoutBuild();
+      KNOWN.lastEntry().getValue().source.withoutBuild();
 
   /** The version that was passed to {@link #of}. The comments below call it "the server". */
   private final ServerVersion version;
 
-  /** The releases from which the rows were taken, oldest first. */
-  private final List<ServerVersion> sources;
+  private final ServerVersion source;
 
   private final SequencedMap<String, ConfigParameter> parameters;
   private final SequencedMap<String, ConfigSectionDefinition> sections;
@@ -40,12 +39,12 @@ public final class ParameterTable {
 
   private ParameterTable(
       ServerVersion version,
-      List<ServerVersion> sources,
+      ServerVersion source,
       SequencedMap<String, ConfigParameter> parameters,
       SequencedMap<String, ConfigSectionDefinition> sections,
       SequencedMap<String, RemovedParameter> obsolete) {
     this.version = version;
-    this.sources = sources;
+    this.source = source;
     this.parameters = parameters;
     this.sections = sections;
     this.obsolete = obsolete;
@@ -57,7 +56,7 @@ public final class ParameterTable {
     for (ParameterTable table : KNOWN.values()) {
       best = table.version.compareTo(version) <= 0 ? table : best;
     }
-    return new ParameterTable(version, best.sources, best.parameters, best.sections, best.obsolete);
+    return new ParameterTable(version, best.source, best.parameters, best.sections, best.obsolete);
   }
 
   /** Returns the first server version of each table, oldest first. */
@@ -88,19 +87,12 @@ public final class ParameterTable {
    * image without a version does not count as newer, because its server may be of any age.
    */
   public boolean mayLackSettings() {
-    return !version.equals(ServerVersion.NEWEST) && version.compareTo(source()) > 0;
+    return !version.equals(ServerVersion.NEWEST) && version.compareTo(source) > 0;
   }
 
-  /**
-   * Returns the release from which the rows for this server were taken. If the table was taken from
-   * several releases, the release with the same first three numbers as the server is preferred.
-   * Otherwise the newest release is returned.
-   */
+  /** Returns the release from which the rows were taken. */
   public ServerVersion source() {
-    return sources.stream()
-        .filter(source -> source.withoutBuild().equals(version.withoutBuild()))
-        .findFirst()
-        .orElse(sources.getLast());
+    return source;
   }
 
   /**
@@ -160,7 +152,7 @@ public final class ParameterTable {
     ParameterTable table =
         new ParameterTable(
             version,
-            ParameterTableLoader.sources(version),
+            ParameterTableLoader.source(version),
             new LinkedHashMap<>(),
             new LinkedHashMap<>(),
             new LinkedHashMap<>());

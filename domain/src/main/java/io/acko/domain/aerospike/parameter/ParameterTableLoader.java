@@ -1,13 +1,11 @@
 package io.acko.domain.aerospike.parameter;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.ResourceBundle;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Loads the parameter table files from the class path.
@@ -29,16 +27,11 @@ final class ParameterTableLoader {
     return all;
   }
 
-  /**
-   * Finds the table for a server version, and returns the Aerospike releases from which its rows
-   * were taken, oldest first.
-   */
-  static List<ServerVersion> sources(ServerVersion server) {
+  /** Returns the Aerospike release from which the table for a server version was taken. */
+  static ServerVersion source(ServerVersion server) {
     NavigableMap<ServerVersion, String> byTable = new TreeMap<>();
-    read("sources").forEach((table, releases) -> byTable.put(start(table), releases));
-    return Stream.of(byTable.headMap(server, true).lastEntry().getValue().split(", "))
-        .map(release -> ServerVersion.parse(release).orElseThrow())
-        .toList();
+    read("sources").forEach((table, release) -> byTable.put(start(table), release));
+    return ServerVersion.parse(byTable.headMap(server, true).lastEntry().getValue()).orElseThrow();
   }
 
   /**
@@ -71,8 +64,7 @@ final class ParameterTableLoader {
   }
 
   private static ServerVersion start(String text) {
-    ServerVersion version = ServerVersion.parse(text).orElseThrow();
-    return new ServerVersion(version.major(), version.minor(), 0);
+    return ServerVersion.parse(text).orElseThrow().earliest();
   }
 
   private static Map<String, String> read(String name) {

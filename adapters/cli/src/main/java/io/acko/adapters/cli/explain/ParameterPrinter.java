@@ -82,8 +82,14 @@ final class ParameterPrinter {
   }
 
   private String versions(List<ServerVersion> versions) {
-    List<String> texts =
-        versions.stream().map(version -> version.major() + "." + version.minor()).toList();
+    List<String> texts = new ArrayList<>();
+    for (ServerVersion version : versions) {
+      // A table that begins within a minor version is named only where it differs.
+      String minor = version.major() + "." + version.minor();
+      if (!texts.contains(minor)) {
+        texts.add(version.patch() == 0 ? minor : version.withoutBuild().text());
+      }
+    }
     boolean newest = versions.contains(ParameterTable.versions().getLast());
     return String.join(", ", texts) + (newest ? " and later" : "");
   }
