@@ -164,8 +164,6 @@ jobs:
   e2e:
     name: Kubernetes ${{ matrix.kubernetes }}, ${{ matrix.server }}
     needs: build
-    # A server version that has never run with the operator must not block a release.
-    continue-on-error: ${{ matrix.untested == true }}
     strategy:
       fail-fast: false
       matrix:
@@ -181,7 +179,6 @@ jobs:
             node: kindest/node:v1.37.0@sha256:a1ed56cfb0e7b93589bdf97c8cd566405a265939e3620fc4f5de89adff580ae5
           - kubernetes: "1.37"
             server: docker.io/library/aerospike:ce-8.2.0.2
-            untested: true
             kind: v0.33.0
             node: kindest/node:v1.37.0@sha256:a1ed56cfb0e7b93589bdf97c8cd566405a265939e3620fc4f5de89adff580ae5
     runs-on: ubuntu-24.04

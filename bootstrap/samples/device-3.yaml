@@ -6,7 +6,7 @@ metadata:
   name: device-3
 spec:
   size: 3
-  image: docker.io/library/aerospike:ce-8.1.2.5
+  image: docker.io/library/aerospike:ce-8.2.0.2
   storage:
     blockVolumePolicy: {initMethod: dd, wipeMethod: headerCleanup}
     filesystemVolumePolicy: {initMethod: deleteFiles}

@@ -5,7 +5,7 @@ metadata:
   name: file-3
 spec:
   size: 3
-  image: docker.io/library/aerospike:ce-8.1.2.5
+  image: docker.io/library/aerospike:ce-8.2.0.2
   storage:
     volumes:
       - name: data

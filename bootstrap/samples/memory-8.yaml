@@ -5,7 +5,7 @@ metadata:
   name: memory-8
 spec:
   size: 8
-  image: docker.io/library/aerospike:ce-8.1.2.5
+  image: docker.io/library/aerospike:ce-8.2.0.2
   podSpec:
     aerospikeContainer:
       resources:

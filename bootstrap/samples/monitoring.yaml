@@ -7,7 +7,7 @@ metadata:
   name: watched-3
 spec:
   size: 3
-  image: docker.io/library/aerospike:ce-8.1.2.5
+  image: docker.io/library/aerospike:ce-8.2.0.2
   k8sNodeBlockList: [node-that-goes]
   podSpec:
     readinessGateEnabled: true

@@ -5,7 +5,7 @@ metadata:
   name: racks-4
 spec:
   size: 4
-  image: docker.io/library/aerospike:ce-8.1.2.5
+  image: docker.io/library/aerospike:ce-8.2.0.2
   rackConfig:
     racks:
       - {id: 1, zone: zone-a}

@@ -6,7 +6,7 @@ metadata:
 spec:
   description: Three servers that keep everything in memory
   size: 3
-  image: docker.io/library/aerospike:ce-8.1.2.5
+  image: docker.io/library/aerospike:ce-8.2.0.2
   resources:
     requests:
       cpu: 100m

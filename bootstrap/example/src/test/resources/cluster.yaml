@@ -4,7 +4,7 @@ metadata:
   name: shop
 spec:
   size: 3
-  image: docker.io/library/aerospike:ce-8.1.2.4
+  image: docker.io/library/aerospike:ce-8.1.2.5
   aerospikeConfig:
     namespaces:
       - name: carts

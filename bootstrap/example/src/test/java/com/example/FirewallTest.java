@@ -17,10 +17,10 @@ class FirewallTest {
     cluster.with(firewall).start();
 
     firewall.blockedPod = "shop-0-1";
-    cluster.setImage("docker.io/library/aerospike:ce-8.1.2.5").advance(Duration.ofMinutes(3));
-    cluster.pods().forEach(pod -> assertTrue(pod.image().endsWith("ce-8.1.2.4")));
+    cluster.setImage("docker.io/library/aerospike:ce-8.2.0.2").advance(Duration.ofMinutes(3));
+    cluster.pods().forEach(pod -> assertTrue(pod.image().endsWith("ce-8.1.2.5")));
 
     firewall.blockedPod = "";
-    cluster.awaitReady().pods().forEach(pod -> assertTrue(pod.image().endsWith("ce-8.1.2.5")));
+    cluster.awaitReady().pods().forEach(pod -> assertTrue(pod.image().endsWith("ce-8.2.0.2")));
   }
 }

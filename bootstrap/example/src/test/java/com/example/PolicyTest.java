@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class PolicyTest {
   @Test
   void deniesMoreNodesThanCommunityEditionAllows() {
-    var spec = Map.of("size", 9, "image", "docker.io/library/aerospike:ce-8.1.2.5");
+    var spec = Map.of("size", 9, "image", "docker.io/library/aerospike:ce-8.2.0.2");
 
     var result = SpecValidator.validate(AdmissionRequest.creation(spec));
 

@@ -15,9 +15,9 @@ class UpgradeTest {
   void upgradeLosesNoRecord() {
     cluster.start().fill(0.3).writeRecords(100).startTraffic();
 
-    cluster.setImage("docker.io/library/aerospike:ce-8.1.2.5").awaitReady();
+    cluster.setImage("docker.io/library/aerospike:ce-8.2.0.2").awaitReady();
 
-    cluster.pods().forEach(pod -> assertTrue(pod.image().endsWith("ce-8.1.2.5")));
+    cluster.pods().forEach(pod -> assertTrue(pod.image().endsWith("ce-8.2.0.2")));
     assertEquals(0, cluster.records().lost());
   }
 }

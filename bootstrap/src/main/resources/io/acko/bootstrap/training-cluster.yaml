@@ -4,7 +4,7 @@ kind: AerospikeCluster
 metadata: {name: demo, namespace: default}
 spec:
   size: 3
-  image: aerospike:ce-8.1.2.5
+  image: aerospike:ce-8.2.0.2
   podSpec:
     aerospikeContainer:
       resources:

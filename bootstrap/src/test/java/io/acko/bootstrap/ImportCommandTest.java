@@ -180,7 +180,7 @@ class ImportCommandTest {
         metadata: {name: db}
         spec:
           size: 3
-          image: docker.io/library/aerospike:ce-8.1.2.5
+          image: docker.io/library/aerospike:ce-8.2.0.2
           storage: {volumes: [{name: work, %s}]}
           aerospikeConfig: {namespaces: [{name: shop, %s}]}
         """

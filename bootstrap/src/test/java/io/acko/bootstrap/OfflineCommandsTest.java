@@ -169,9 +169,9 @@ class OfflineCommandsTest {
     String current = fileSample();
     String small = current.replace("  size: 3", "  size: 2");
 
-    assertThat(plan(small, small.replaceFirst("ce-[0-9.]+", "ce-8.2.0.2")))
+    assertThat(plan(small, small.replaceFirst("ce-[0-9.]+", "ce-8.2.0.3")))
         .contains("COULD BRING DELETED RECORDS BACK");
-    assertThat(plan(current, current.replaceFirst("ce-[0-9.]+", "ce-8.2.0.2")))
+    assertThat(plan(current, current.replaceFirst("ce-[0-9.]+", "ce-8.2.0.3")))
         .doesNotContain("DELETED RECORDS");
     assertThat(plan(current, current.replace("  size: 3", "  size: 4")))
         .doesNotContain("DELETED RECORDS");

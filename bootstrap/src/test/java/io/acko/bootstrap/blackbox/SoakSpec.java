@@ -1,5 +1,6 @@
 package io.acko.bootstrap.blackbox;
 
+import io.acko.domain.aerospike.parameter.ServerVersion;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ record SoakSpec(
     boolean dynamic) {
   private static final List<String> IMAGES =
       List.of(
-          System.getProperty("e2e.soak-image", "docker.io/library/aerospike:ce-8.1.1.1"),
+          System.getProperty("e2e.soak-image", "docker.io/library/aerospike:ce-8.1.2.5"),
           ClusterUnderTest.sample().<String>get("spec", "image"));
   private static final int MAX_SIZE = 5;
   private static final int MAX_RACKS = 3;
@@ -166,11 +167,17 @@ record SoakSpec(
         """;
   }
 
+  /** Every second change of the image is a downgrade, which a cluster on PVCs must allow. */
   private String lifecycle() {
-    return switch (storage) {
-      case MEMORY, DEFAULT -> "";
-      case KEEP -> "lifecycle: {onPlannedRestart: Keep}";
-      case REFILL -> "lifecycle: {onPlannedRestart: Refill}";
-    };
+    String onPlannedRestart =
+        switch (storage) {
+          case MEMORY, DEFAULT -> "null";
+          case KEEP -> "Keep";
+          case REFILL -> "Refill";
+        };
+    String olderMinor =
+        ServerVersion.ofImage(IMAGES.getFirst()).minorVersion().map(ServerVersion::text).orElse("");
+    return "lifecycle: {onPlannedRestart: %s, allowDowngradeTo: \"%s\"}"
+        .formatted(onPlannedRestart, olderMinor);
   }
 }

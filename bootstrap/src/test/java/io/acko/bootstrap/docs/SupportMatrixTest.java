@@ -77,16 +77,10 @@ class SupportMatrixTest {
   void workflowAndParameterTablesAgreeWithTheServerRange() {
     List<String> tables = ParameterTable.versions().stream().map(SupportMatrixTest::minor).toList();
 
-    List<String> required =
-        jobs.stream()
-            .filter(job -> !job.isTrue("untested"))
-            .map(job -> minor(ServerVersion.ofImage(server(job))))
-            .toList();
-
     assertThat(page)
         .contains(
             "| Aerospike Community Edition | %s to %s"
-                .formatted(tables.getFirst(), required.getLast()));
+                .formatted(tables.getFirst(), tables.getLast()));
     assertThat(jobs.stream().map(job -> minor(ServerVersion.ofImage(server(job)))))
         .contains(tables.getFirst(), tables.getLast());
   }

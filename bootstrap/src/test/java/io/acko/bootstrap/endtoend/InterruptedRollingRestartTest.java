@@ -136,6 +136,6 @@ class InterruptedRollingRestartTest {
   }
 
   private static String rolled() {
-    return ClusterUnderLoad.yaml("aerospike:ce-8.1.2.5", "aerospike:ce-8.1.2.6");
+    return ClusterUnderLoad.yaml("aerospike:ce-8.2.0.2", "aerospike:ce-8.2.0.3");
   }
 }

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 class RbacSufficiencyTest {
   private static final int FORBIDDEN = 403;
   private static final String NAME = ClusterUnderLoad.NAME;
-  private static final String OTHER_IMAGE = "aerospike:ce-8.1.2.6";
-  private static final String NO_IMAGE = "aerospike:ce-8.1.9.9";
+  private static final String OTHER_IMAGE = "aerospike:ce-8.2.0.3";
+  private static final String NO_IMAGE = "aerospike:ce-8.2.0.99";
   private static final PodHooks HOOKS =
       new PodHooks(
           _ -> new ServerBehaviour.Normal(),
@@ -42,8 +42,8 @@ class RbacSufficiencyTest {
           requestsDuring(
               rig,
               () -> {
-                reach(rig, two("", "aerospike:ce-8.1.2.5", 16_000));
-                reach(rig, two("", "aerospike:ce-8.1.2.5", 20_000));
+                reach(rig, two("", "aerospike:ce-8.2.0.2", 16_000));
+                reach(rig, two("", "aerospike:ce-8.2.0.2", 20_000));
                 reach(rig, two("  disablePDB: true\n", OTHER_IMAGE, 20_000));
                 rig.applyText(two("  lifecycle: {preflight: false}\n", NO_IMAGE, 20_000));
                 rig.awaitStatus(
@@ -123,7 +123,7 @@ class RbacSufficiencyTest {
     return ClusterUnderLoad.yaml(
         "  size: 3\n",
         "  size: 2\n  enableDynamicConfigUpdate: true\n" + racks,
-        "aerospike:ce-8.1.2.5",
+        "aerospike:ce-8.2.0.2",
         image,
         "    service:\n",
         "    service:\n      proto-fd-max: " + files + "\n");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** A short check of the operator and the webhook on a real API server. */
 @WithControlPlane
 class SmokeTest {
-  private static final String NEW_IMAGE = "docker.io/library/aerospike:ce-8.1.2.6";
+  private static final String NEW_IMAGE = "docker.io/library/aerospike:ce-8.2.0.3";
 
   @Test
   @Tag("B115")
@@ -35,7 +35,7 @@ class SmokeTest {
       assertThat(rig.podNames()).hasSize(3);
 
       AuditLog.Mark begin = controlPlane.auditLog().mark();
-      cluster.change(yaml("docker.io/library/aerospike:ce-8.1.2.5", NEW_IMAGE));
+      cluster.change(yaml("docker.io/library/aerospike:ce-8.2.0.2", NEW_IMAGE));
       cluster.awaitConverged();
 
       assertThat(rig.condition(NAME, "CircuitBreakerOpen")).isEqualTo("False/Closed");
@@ -70,7 +70,7 @@ class SmokeTest {
                       rig.dryRun(
                           rig.sample(
                               "bad",
-                              "docker.io/library/aerospike:ce-8.1.2.5",
+                              "docker.io/library/aerospike:ce-8.2.0.2",
                               "aerospike/aerospike-server-enterprise:8"))))
           .contains("spec.image");
     }

@@ -6,7 +6,7 @@ metadata:
 spec:
   size: 3
   lifecycle: {onPlannedRestart: Keep}
-  image: docker.io/library/aerospike:ce-8.1.2.5
+  image: docker.io/library/aerospike:ce-8.2.0.2
   storage:
     volumes:
       - name: data

@@ -4,7 +4,7 @@ metadata:
   name: file-3
 spec:
   size: 2
-  image: docker.io/library/aerospike:ce-8.1.2.5
+  image: docker.io/library/aerospike:ce-8.2.0.2
   storage:
     volumes:
       - name: data

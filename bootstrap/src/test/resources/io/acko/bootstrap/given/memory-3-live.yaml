@@ -6,7 +6,7 @@ metadata:
 spec:
   enableDynamicConfigUpdate: true
   size: 3
-  image: docker.io/library/aerospike:ce-8.1.2.5
+  image: docker.io/library/aerospike:ce-8.2.0.2
   podSpec:
     aerospikeContainer:
       resources:

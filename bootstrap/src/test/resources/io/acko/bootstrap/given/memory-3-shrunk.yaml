@@ -5,7 +5,7 @@ metadata:
   name: memory-3
 spec:
   size: 2
-  image: docker.io/library/aerospike:ce-8.2.0.2
+  image: docker.io/library/aerospike:ce-8.2.0.3
   podSpec:
     aerospikeContainer:
       resources:

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 final class ImageRules {
   private static final ServerVersion OLDEST = new ServerVersion(8, 0, 0);
 
-  /** The newest minor version on which the end-to-end tests have passed. */
-  private static final ServerVersion NEWEST_TESTED = ServerVersion.parse("8.1").orElseThrow();
+  /** The newest minor version with which the operator has been tested. */
+  private static final ServerVersion NEWEST_TESTED = ServerVersion.parse("8.2").orElseThrow();
 
   private static final String IMAGE = "spec.image";
 
@@ -24,13 +24,13 @@ final class ImageRules {
               "image-missing",
               IMAGE,
               "is not set{}",
-              "set the Aerospike server image, such as docker.io/library/aerospike:ce-8.1.2.5",
+              "set the Aerospike server image, such as docker.io/library/aerospike:ce-8.2.0.2",
               ImageRules::missing),
           ValidationRule.error(
                   "image-malformed",
                   IMAGE,
                   "'{}' is not a valid image reference",
-                  "use [registry/]name:tag with a name in lower case, such as docker.io/library/aerospike:ce-8.1.2.5",
+                  "use [registry/]name:tag with a name in lower case, such as docker.io/library/aerospike:ce-8.2.0.2",
                   ifText(KubernetesNameFormat.IMAGE::rejects)
                       .in(ValidationInput::specAndOverrides, "image"))
               .forClustersAndTemplates(),
@@ -39,7 +39,7 @@ final class ImageRules {
                   IMAGE,
                   "'{}' is an Enterprise Edition image, but this operator supports only "
                       + "Community Edition",
-                  "use a Community Edition image, such as docker.io/library/aerospike:ce-8.1.2.5",
+                  "use a Community Edition image, such as docker.io/library/aerospike:ce-8.2.0.2",
                   images(ImageReference::isEnterprise))
               .forClustersAndTemplates(),
           ValidationRule.errorUnlessRunning(
@@ -47,14 +47,14 @@ final class ImageRules {
                   IMAGE,
                   "'{}' is a Federal Edition image, but this operator supports only "
                       + "Community Edition",
-                  "use a Community Edition image, such as docker.io/library/aerospike:ce-8.1.2.5",
+                  "use a Community Edition image, such as docker.io/library/aerospike:ce-8.2.0.2",
                   images(ImageReference::isFederal))
               .forClustersAndTemplates(),
           ValidationRule.error(
                   "image-too-old",
                   IMAGE,
                   "'{}' is older than Aerospike 8.0, the oldest supported version",
-                  "use 8.0 or later, such as docker.io/library/aerospike:ce-8.1.2.5",
+                  "use 8.0 or later, such as docker.io/library/aerospike:ce-8.2.0.2",
                   references(text -> ServerVersion.ofImage(text).compareTo(OLDEST) < 0))
               .forClustersAndTemplates(),
           ValidationRule.warning(
@@ -63,7 +63,7 @@ final class ImageRules {
                   "'{}' is newer than Aerospike "
                       + NEWEST_TESTED.text()
                       + ", the newest version with which this operator has been tested",
-                  "try it on a test cluster first, or use a tested version, such as docker.io/library/aerospike:ce-8.1.2.5",
+                  "try it on a test cluster first, or use a tested version, such as docker.io/library/aerospike:ce-8.2.0.2",
                   references(ImageRules::isUntested))
               .forClustersAndTemplates(),
           ValidationRule.warning(
@@ -80,14 +80,14 @@ final class ImageRules {
                   "image-without-tag",
                   IMAGE,
                   "'{}' has no tag, so the server version is unknown and may differ between pods",
-                  "use a version tag, such as docker.io/library/aerospike:ce-8.1.2.5",
+                  "use a version tag, such as docker.io/library/aerospike:ce-8.2.0.2",
                   images(image -> image.tag().isEmpty() && !image.hasDigest()))
               .forClustersAndTemplates(),
           ValidationRule.warning(
                   "image-latest",
                   IMAGE,
                   "'{}' is not pinned, so pods may run different server versions",
-                  "use a version tag, such as docker.io/library/aerospike:ce-8.1.2.5",
+                  "use a version tag, such as docker.io/library/aerospike:ce-8.2.0.2",
                   images(image -> image.isLatest() && !image.hasDigest()))
               .forClustersAndTemplates(),
           ValidationRule.warning(
@@ -95,7 +95,7 @@ final class ImageRules {
                   IMAGE,
                   "'{}' has no server version in its tag, so the configuration is validated for "
                       + "the newest known server and downgrades are not detected",
-                  "start the tag with the version, such as ce-8.1.2.5",
+                  "start the tag with the version, such as ce-8.2.0.2",
                   references(ImageRules::isVersionUnknown))
               .forClustersAndTemplates());
 

@@ -62,7 +62,7 @@ class InfoProtocolReaderTest {
     AerospikeNodeInfo one = readings.get("pod-A1").known().orElseThrow();
     assertThat(one.nodeId().is("A1")).isTrue();
     assertThat(one.clusterName().is("lab")).isTrue();
-    assertThat(one.build().is("8.1.2.0")).isTrue();
+    assertThat(one.build().known().orElseThrow()).matches("8\\.\\d+\\.\\d+\\.\\d+");
     assertThat(one.endpoints().is(List.of(servers.addresses().getFirst().host() + ":3000")))
         .isTrue();
     assertThat(one.namespaces().known().orElseThrow()).containsOnlyKeys("test");

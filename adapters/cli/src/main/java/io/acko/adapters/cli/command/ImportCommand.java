@@ -52,7 +52,7 @@ public final class ImportCommand extends CliCommand {
       names = "--image",
       paramLabel = "IMAGE",
       description = "Server image (default: ${DEFAULT-VALUE}).")
-  private String image = "docker.io/library/aerospike:ce-8.1.2.5";
+  private String image = "docker.io/library/aerospike:ce-8.2.0.2";
 
   @Option(
       names = "--device-size",

@@ -23,7 +23,7 @@ class FaultSequenceTest {
     cluster.start().startTraffic().setSize(4).awaitReady();
     cluster
         .set("spec.aerospikeConfig.service.proto-fd-max", 20_000)
-        .setImage("aerospike:ce-8.1.2.6");
+        .setImage("aerospike:ce-8.2.0.3");
     cluster.await(() -> !cluster.events("RollingRestartStarted").isEmpty());
 
     cluster

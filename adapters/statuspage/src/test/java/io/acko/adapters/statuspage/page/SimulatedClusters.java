@@ -26,7 +26,7 @@ import java.util.function.UnaryOperator;
 
 /** Clusters whose state was produced by running the operator in the simulator. */
 final class SimulatedClusters {
-  static final String OTHER_IMAGE = "aerospike:ce-8.1.2.0";
+  static final String OTHER_IMAGE = "aerospike:ce-8.2.0.3";
 
   private final SimulationEngine engine = new SimulationEngine(new Seed(3));
   private final SimulatedKubernetes kubernetes = new SimulatedKubernetes(engine);

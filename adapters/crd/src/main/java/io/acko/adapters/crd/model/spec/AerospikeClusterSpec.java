@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
     value = "has(self.templateRef) || (has(self.image) && self.image != '')",
     message =
         "spec.image is empty and spec.templateRef is not set: set spec.image, for "
-            + "example to docker.io/library/aerospike:ce-8.1.2.5")
+            + "example to docker.io/library/aerospike:ce-8.2.0.2")
 @ValidationRule(
     value = StorageCelRules.LOCAL_CLASSES,
     message = StorageCelRules.LOCAL_CLASSES_MESSAGE,

@@ -25,8 +25,8 @@ public final class DemoScenario {
   public static final int FILL_PERCENT = 30;
 
   private static final ClusterKey CLUSTER = new ClusterKey("data", "demo");
-  private static final String IMAGE = "docker.io/library/aerospike:ce-8.1.1.1";
-  private static final String NEW_IMAGE = "docker.io/library/aerospike:ce-8.1.2.5";
+  private static final String IMAGE = "docker.io/library/aerospike:ce-8.1.2.5";
+  private static final String NEW_IMAGE = "docker.io/library/aerospike:ce-8.2.0.2";
   private static final Duration OUTAGE = Duration.ofMinutes(16);
   private static final int NODES = 5;
   private static final int MIGRATION_SLOWDOWN = 5;
