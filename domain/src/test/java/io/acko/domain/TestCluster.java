@@ -354,7 +354,8 @@ public final class TestCluster {
                   Optional.of("run-" + runs),
                   changedIn,
                   reportedMissingData,
-                  /* hasSurplusScript= */ !templateHash.isEmpty()))
+                  /* hasSurplusScript= */ !templateHash.isEmpty(),
+                  runs - (reportedMissingData ? 2 : 1)))
           .readiness(
               new ObservedPod.Readiness(
                   ready,
@@ -940,7 +941,9 @@ public final class TestCluster {
     for (ObservedPod pod : seen) {
       if (pods.get(pod.name()).timesOut) {
         nodes.put(pod.name(), new Reading.Unknown<>("no response within 2000 ms"));
-      } else if (pod.isServerReady() || pods.get(pod.name()).respondsWhileUnready) {
+      } else if (pod.isServerReady()
+          || pods.get(pod.name()).respondsWhileUnready
+          || (pod.isRestartingAgain() && !pods.get(pod.name()).isAnswering())) {
         nodes.put(
             pod.name(),
             pods.get(pod.name())

@@ -81,7 +81,8 @@ public final class TestPod {
                 none,
                 Optional.empty(),
                 /* reportedMissingData= */ false,
-                /* hasSurplusScript= */ true),
+                /* hasSurplusScript= */ true,
+                /* restarts= */ 0),
             new Readiness(true, Optional.empty(), false, false, false, false),
             Optional.empty(),
             Optional.empty(),
@@ -188,7 +189,8 @@ public final class TestPod {
             containers.containerRunId(),
             containers.appliedSettings(),
             containers.reportedMissingData(),
-            containers.hasSurplusScript());
+            containers.hasSurplusScript(),
+            containers.restarts());
     readiness =
         new Readiness(
             ready,

@@ -102,7 +102,8 @@ public final class ProjectedClusterState {
             /* containerRunId= */ Optional.empty(),
             /* appliedSettings= */ Optional.empty(),
             /* reportedMissingData= */ false,
-            /* hasSurplusScript= */ true);
+            /* hasSurplusScript= */ true,
+            /* restarts= */ 0);
     return new ObservedPod(
         name,
         RenderedManifests.NOT_CREATED_YET,

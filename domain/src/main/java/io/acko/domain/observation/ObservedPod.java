@@ -130,6 +130,8 @@ public record ObservedPod(
    *     PodProblem#DATA_MISSING}. This stays true after the next run has received the records
    * @param hasSurplusScript whether the server container can start empty, and marks the writes that
    *     its server has missed. A pod from the Go operator or from 0.1.0 does neither
+   * @param restarts how often the kubelet has restarted the server container in this pod. A last
+   *     end that only reported missing data does not count
    */
   public record Containers(
       ServerContainerState server,
@@ -137,7 +139,8 @@ public record ObservedPod(
       Optional<String> containerRunId,
       Optional<AppliedSettings> appliedSettings,
       boolean reportedMissingData,
-      boolean hasSurplusScript) {}
+      boolean hasSurplusScript,
+      int restarts) {}
 
   /**
    * The pod's readiness conditions.
@@ -245,6 +248,14 @@ public record ObservedPod(
         .isPresent();
   }
 
+  /**
+   * Returns whether the server container runs, is not known to serve, and has ended more than once.
+   * The exit code does not matter, because a server that a failed probe stops can exit with 0.
+   */
+  public boolean isRestartingAgain() {
+    return server() == ServerContainerState.RUNNING && !terminating && containers.restarts() > 1;
+  }
+
   /** Returns whether the pod has a problem that concerns one container instead of the whole pod. */
   public boolean hasFailedContainer() {
     return containers.problem().filter(problem -> !problem.container().isEmpty()).isPresent();
@@ -323,7 +334,8 @@ public record ObservedPod(
             containerRunId,
             containers.appliedSettings(),
             containers.reportedMissingData(),
-            containers.hasSurplusScript());
+            containers.hasSurplusScript(),
+            containers.restarts());
     return new ObservedPod(
         name,
         uid,

@@ -147,7 +147,8 @@ class PodProblemTest {
                     none,
                     Optional.empty(),
                     /* reportedMissingData= */ false,
-                    /* hasSurplusScript= */ true))
+                    /* hasSurplusScript= */ true,
+                    /* restarts= */ 0))
             .build();
 
     assertThat(pod.problemAt(Clusters.NOON.plusSeconds(60))).isEmpty();

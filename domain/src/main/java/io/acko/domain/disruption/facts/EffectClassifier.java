@@ -87,7 +87,9 @@ public final class EffectClassifier {
           case NEVER_JOINED, STOPPED -> !cluster.hasLostVolume(pod);
           case ISOLATED, UNREADY, MEMBER -> false;
         };
-    boolean harmless = needsNoStableCluster && ReplacementLoss.of(cluster, pod).isEmpty();
+    boolean harmless =
+        (needsNoStableCluster || KillLoops.isStartingAgain(cluster, pod))
+            && ReplacementLoss.of(cluster, pod).isEmpty();
     return unused || harmless ? Stops.NOTHING : Stops.UNREADY_POD;
   }
 

@@ -63,7 +63,7 @@ public final class OrphanNodes {
    * its records in memory, so a restart would lose them. Only such a node reports unavailable
    * partitions (server 8.1.2).
    */
-  private static boolean hasLostCluster(AerospikeNodeInfo node) {
+  static boolean hasLostCluster(AerospikeNodeInfo node) {
     return node.namespaces().known().stream()
         .flatMap(all -> all.values().stream())
         .anyMatch(one -> one.partitions().unavailable().map(count -> count > 0).is(true));

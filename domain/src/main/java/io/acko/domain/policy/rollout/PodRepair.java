@@ -47,10 +47,9 @@ public final class PodRepair {
   static PolicyResult plan(ReconcileContext context, RollingRestartPlan rollout, ObservedPod pod) {
     RestartReason reason = rollout.reason(pod);
     // The usual restart step may be an eviction, which a PDB could refuse forever. The pod is
-    // deleted directly if its server is known to be down, if the cluster has never formed, or if
+    // deleted directly if its server is down, if the cluster has never formed, or if
     // there is no other pod.
-    boolean guarded =
-        !pod.server().isKnownToBeDown() && context.hasEverFormed() && rollout.hasOthersThan(pod);
+    boolean guarded = !rollout.isDown(pod) && context.hasEverFormed() && rollout.hasOthersThan(pod);
     String why = "the pod was already not ready and needed a restart: " + reason.text();
     List<WriteStep> steps = new ArrayList<>(LostLocalPvcs.release(context.observed(), pod));
     steps.add(

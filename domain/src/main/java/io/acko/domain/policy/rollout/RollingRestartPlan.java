@@ -5,6 +5,7 @@ import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.disruption.checks.SafetyResult;
 import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.disruption.facts.KillLoops;
 import io.acko.domain.disruption.facts.NamespacePresence;
 import io.acko.domain.disruption.facts.NodeFailureTolerance;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
@@ -126,8 +127,8 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
    * Returns the first pod to repair, in this order:
    *
    * <ol>
-   *   <li>a pod whose server is down. A pod that must keep its last copies comes after the other
-   *       such pods, because it may be waiting for their return;
+   *   <li>a pod whose server {@linkplain #isDown is down}. A pod that must keep its last copies
+   *       comes after the other such pods, because it may be waiting for their return;
    *   <li>a pod whose server does not serve;
    *   <li>a pod that has formed a separate cluster, or without which the cluster has recovered;
    *   <li>a pod whose local volume is lost;
@@ -137,10 +138,12 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
    * </ol>
    */
   Optional<ObservedPod> nextRepair() {
-    return first(
-            pod ->
-                pod.server().isKnownToBeDown() && ReplacementLoss.of(safety, pod.name()).isEmpty())
-        .or(() -> first(pod -> pod.server().isKnownToBeDown()))
+    Predicate<ObservedPod> losesNothing =
+        pod -> isDown(pod) && ReplacementLoss.of(safety, pod.name()).isEmpty();
+    // Pods that are killed in turn would otherwise keep cancelling each other's confirmation.
+    return first(pod -> isRecorded(pod) && losesNothing.test(pod))
+        .or(() -> first(losesNothing))
+        .or(() -> first(this::isDown))
         .or(() -> first(pod -> !pod.server().isServing()))
         .or(() -> first(pod -> isIsolated(pod) || isOutdated(safety, pod)))
         .or(() -> LostLocalPvcs.firstBlockedPod(observed))
@@ -150,6 +153,20 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
                     pod ->
                         OrderedPodCreation.blocksNewCluster(observed, safety.operatorState(), pod)))
         .or(() -> due.stream().filter(this::awaitsRefill).findFirst());
+  }
+
+  /** Returns whether no server runs in the pod, or only one that starts again in a kill loop. */
+  boolean isDown(ObservedPod pod) {
+    return pod.server().isKnownToBeDown() || KillLoops.isStartingAgain(safety, pod.name());
+  }
+
+  private boolean isRecorded(ObservedPod pod) {
+    return safety
+        .operatorState()
+        .journal()
+        .recorded()
+        .filter(entry -> entry.pods().containsValue(pod.uid()))
+        .isPresent();
   }
 
   private Optional<ObservedPod> first(Predicate<ObservedPod> test) {

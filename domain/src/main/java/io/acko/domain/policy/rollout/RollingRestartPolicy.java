@@ -27,16 +27,18 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
     RollingRestartPlan rollout = RollingRestartPlan.of(context.safety());
-    Optional<ObservedPod> broken = rollout.nextRepair().filter(pod -> needsRepair(context, pod));
+    Optional<ObservedPod> broken =
+        rollout.nextRepair().filter(pod -> needsRepair(context, rollout, pod));
     // During a resume from hibernation, only broken pods are replaced. The others get the new
     // revision afterwards.
     List<ObservedPod> next =
         context.resource().hasStoppedForHibernation() ? List.of() : rollout.next();
     // A pod that is due to restart with empty storage (a refill) may have only just started. The
     // policy gives the pod time to become Ready. If the pod were replaced while it is running but
-    // unready, it would keep its storage.
+    // unready, it would keep its storage. A pod that keeps being killed gets no such time.
     if (broken
         .or(() -> next.stream().findFirst())
+        .filter(pod -> !rollout.isDown(pod))
         .filter(pod -> PlannedRefills.isStarting(context.observed(), context.operatorState(), pod))
         .isPresent()) {
       return new PolicyResult.InSync();
@@ -51,8 +53,9 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
    * During a resume from hibernation, only pods that are down are repaired. The other unready pods
    * are only waiting for the pods that are down.
    */
-  private static boolean needsRepair(ReconcileContext context, ObservedPod pod) {
-    return context.operatorState().hibernation().isEmpty() || pod.server().isKnownToBeDown();
+  private static boolean needsRepair(
+      ReconcileContext context, RollingRestartPlan rollout, ObservedPod pod) {
+    return context.operatorState().hibernation().isEmpty() || rollout.isDown(pod);
   }
 
   private static PolicyResult restart(

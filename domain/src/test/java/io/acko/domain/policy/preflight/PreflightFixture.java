@@ -104,7 +104,8 @@ final class PreflightFixture {
                         none,
                         Optional.empty(),
                         /* reportedMissingData= */ false,
-                        /* hasSurplusScript= */ true))
+                        /* hasSurplusScript= */ true,
+                        /* restarts= */ 0))
                 .build());
     return this;
   }

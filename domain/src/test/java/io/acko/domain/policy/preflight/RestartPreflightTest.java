@@ -146,7 +146,8 @@ class RestartPreflightTest {
             new ObservedPod.Network(
                 Optional.of("node"), none, none, 3000, Optional.empty(), false, none))
         .containers(
-            new ObservedPod.Containers(server, problem, none, Optional.empty(), false, true))
+            new ObservedPod.Containers(
+                server, problem, none, Optional.empty(), false, true, /* restarts= */ 0))
         .build();
   }
 

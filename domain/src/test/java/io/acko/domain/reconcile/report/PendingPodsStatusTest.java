@@ -94,7 +94,8 @@ class PendingPodsStatusTest {
                     none,
                     Optional.empty(),
                     /* reportedMissingData= */ false,
-                    /* hasSurplusScript= */ true))
+                    /* hasSurplusScript= */ true,
+                    /* restarts= */ 0))
             .build();
     String message = "failed to setup network for sandbox \"" + "ab".repeat(32) + "\": no IP left";
     ObservedCluster observed =

@@ -141,16 +141,19 @@ public final class PodMapping {
 
   private ObservedPod.Containers containers() {
     JsonObject container = ContainerStateMapping.serverIn(status).orElse(JsonObject.EMPTY);
+    boolean reportedMissingData =
+        ContainerStateMapping.latestEnd(container)
+            .filter(end -> text(end, "message").startsWith(PodProblem.DATA_MISSING))
+            .isPresent();
     return new ObservedPod.Containers(
         ContainerStateMapping.of(spec, status),
         PodProblemMapping.of(spec, status),
         // The container ID changes at each start, so it identifies a run of the server.
         container.nonEmptyText("containerID"),
         AppliedSettings.of(this::annotation, copiedConfigHash()),
-        ContainerStateMapping.latestEnd(container)
-            .filter(end -> text(end, "message").startsWith(PodProblem.DATA_MISSING))
-            .isPresent(),
-        named(server, "env", SurplusScript.VARIABLE).isPresent());
+        reportedMissingData,
+        named(server, "env", SurplusScript.VARIABLE).isPresent(),
+        Math.max(0, container.integer("restartCount").orElse(0) - (reportedMissingData ? 1 : 0)));
   }
 
   private ObservedPod.Readiness readiness() {
