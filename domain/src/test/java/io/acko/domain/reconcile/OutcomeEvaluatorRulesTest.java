@@ -542,6 +542,7 @@ class OutcomeEvaluatorRulesTest {
   void reportsASkippedPreflightOnceForAllRacks() {
     reconcile.spec("{image: aerospike:ce-8.1.2.0}");
     reconcile.cluster.podNames().forEach(pod -> reconcile.cluster.pod(pod).down("Evicted"));
+    reconcile.cluster.status(ClusterStatus.NONE);
     reconcile
         .ran(required(update(NAMES.statefulSet(0))), DONE)
         .ran(required(update(NAMES.statefulSet(1))), DONE);

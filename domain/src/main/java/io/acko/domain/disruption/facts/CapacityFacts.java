@@ -201,7 +201,10 @@ public final class CapacityFacts {
     Stream<Assessment> withCopy =
         ofLimits(forEdits()).stream().map(rack -> rack.notingAbsent(copiedMembers()));
     if (!MigrationHold.isActive(context)) {
-      return withCopy.toList();
+      // The absent pods return with the new limits, and may be the only pods that get them.
+      return copiedMembers().isEmpty()
+          ? withCopy.toList()
+          : Stream.concat(withCopy, ofLimits(cluster).stream()).toList();
     }
     // While migrations are held, the nodes do not copy the absent pod's records. A hold can fail,
     // however, so record eviction is still checked as if they did.

@@ -59,6 +59,7 @@ record PodPlacement(
     boolean stopsNow,
     Assumed assumed) {
   private static final BigDecimal MEBIBYTE = BigDecimal.valueOf(1 << 20);
+  private static final String IS_READY = "is ready and not cordoned";
 
   /**
    * A condition on a Node object.
@@ -294,6 +295,24 @@ record PodPlacement(
     return schedulerRejection();
   }
 
+  /**
+   * Returns whether the pod would have a Kubernetes node once all nodes are back, but only without
+   * the change.
+   */
+  boolean losesEveryNode() {
+    SchedulingCheck.Change none = new SchedulingCheck.Change(change.set(), before(), before());
+    return !suitsNodeThatMayBeDown()
+        && new PodPlacement(observed, facts, List.of(), none, pod, stopsNow)
+            .suitsNodeThatMayBeDown();
+  }
+
+  private boolean suitsNodeThatMayBeDown() {
+    List<Constraint> lasting =
+        constraints().stream().filter(one -> !one.text().equals(IS_READY)).toList();
+    return facts.nodes().stream()
+        .anyMatch(node -> lasting.stream().allMatch(one -> one.allows().test(node)));
+  }
+
   private Optional<String> schedulerRejection() {
     return preflights.stream()
         .filter(preflight -> preflight.rack().id() == change.set().id())
@@ -374,9 +393,7 @@ record PodPlacement(
     all.addAll(volumes());
     Set<String> schedulable =
         observed.unwatched().schedulableNodes().known().orElseGet(TreeSet::new);
-    all.add(
-        new Constraint(
-            "is ready and not cordoned", stopsNow, node -> schedulable.contains(name(node))));
+    all.add(new Constraint(IS_READY, stopsNow, node -> schedulable.contains(name(node))));
     // The operator knows the free resources of only some Kubernetes nodes. Just before a restart,
     // it assumes that the pod can move only to one of those nodes. For a spec change, the preflight
     // pod shows whether another node has room.

@@ -85,7 +85,7 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   /** Returns the preflights that the spec needs, one per distinct pod. The spec must be valid. */
   public static List<Preflight> of(ObservedCluster observed, ComputationCache cache) {
     List<Preflight> all = ofUntested(observed, cache);
-    return all.isEmpty() || isBroken(observed, RackTopology.of(observed)) ? List.of() : all;
+    return all.isEmpty() || hasNeverServed(observed) ? List.of() : all;
   }
 
   /**
@@ -110,9 +110,8 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
    */
   public static Optional<String> skipReason(ObservedCluster observed, ComputationCache cache) {
     List<Preflight> all = ofUntested(observed, cache);
-    if (!all.isEmpty() && isBroken(observed, RackTopology.of(observed))) {
-      return Optional.of(
-          "No server is running, and the change may be what the servers need to start");
+    if (!all.isEmpty() && hasNeverServed(observed)) {
+      return Optional.of("No server is running, and the cluster has never formed");
     }
     return all.stream().flatMap(one -> one.skipReason().stream()).findFirst();
   }
@@ -183,7 +182,7 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
         observed.spec().racks().stream()
             .filter(rack -> isUntested(observed, topology, rack))
             .toList();
-    return racks.isEmpty() || isBroken(observed, topology) ? List.of() : racks;
+    return racks.isEmpty() || hasNeverServed(observed) ? List.of() : racks;
   }
 
   /** Returns whether the spec would restart pods of the rack with a revision that never ran. */
@@ -237,19 +236,13 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   }
 
   /**
-   * Returns whether no server runs and the StatefulSets have no revision that is known to work.
-   * There is nothing to protect then, and the change may repair the cluster. A cluster that is only
-   * down for a moment, such as a single pod during a drain, does not count as broken, so its
-   * changes are still tested.
+   * Returns whether the cluster has never formed and no server is ready, so that there is nothing
+   * to protect. A cluster that has formed is tested in an outage too, because its pods may recover
+   * with the spec that they have.
    */
-  private static boolean isBroken(ObservedCluster observed, RackTopology topology) {
-    ClusterResource resource = observed.resource();
-    return observed.pods().stream().noneMatch(ObservedPod::isServerReady)
-        && (!resource.hasEverFormed()
-            || (observed.pods().stream().anyMatch(pod -> pod.problem().isPresent())
-                && topology.statefulSets().stream()
-                    .noneMatch(
-                        set -> wasApplied(resource, set.id(), DesiredRevision.of(set.object())))));
+  private static boolean hasNeverServed(ObservedCluster observed) {
+    return !observed.resource().hasEverFormed()
+        && observed.pods().stream().noneMatch(ObservedPod::isServerReady);
   }
 
   /**
@@ -328,8 +321,8 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   /**
    * Returns why the change proceeds although the preflight has not passed. There are two cases. In
    * the first, the preflight's server is ready, and the pod's problem may be unrelated to the
-   * change. In the second, the preflight has no room or no clear result, and the change may repair
-   * a broken database pod.
+   * change. In the second, the preflight has no room or no clear result, and a broken database pod
+   * need not wait for it: see {@link UntestedRepair}.
    */
   Optional<String> skipReason() {
     Optional<String> inconclusive = problem().filter(this::isInconclusive).map(Preflight::describe);
@@ -339,21 +332,11 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
     return inconclusive
         .map("gave no result: "::concat)
         .or(() -> shortage().map("has no room: "::concat))
-        .flatMap(this::asCure);
-  }
-
-  /**
-   * Returns a reason to skip the preflight if a database pod is broken, because the change may
-   * repair that pod.
-   */
-  private Optional<String> asCure(String obstacle) {
-    return observed.pods().stream()
-        .filter(pod -> pod.isFailing() && !pod.isServerReady())
-        .findFirst()
-        .map(
-            pod ->
-                "The change may repair %s, and the preflight pod %s"
-                    .formatted(pod.name(), obstacle));
+        .flatMap(
+            obstacle ->
+                new UntestedRepair(observed, rack, sizes.fullSize())
+                    .reason()
+                    .map(why -> why + ", and the preflight pod " + obstacle));
   }
 
   /**

@@ -10,6 +10,7 @@ import io.acko.domain.observation.ServerContainerState;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -121,7 +122,8 @@ record QuotaCheck(
   }
 
   private Optional<String> shortage(JsonObject quota, String entry) {
-    BigDecimal needed = growth(entry);
+    BigDecimal growth = growth(entry);
+    BigDecimal needed = growth.signum() > 0 ? growth.add(ofMissingMembers(entry)) : growth;
     BigDecimal left =
         amount(quota, "hard", entry)
             .subtract(amount(quota, "used", entry))
@@ -154,6 +156,24 @@ record QuotaCheck(
       }
     }
     return growth;
+  }
+
+  /** A member whose pod is being recreated uses no quota at the moment, but needs it again. */
+  private BigDecimal ofMissingMembers(String entry) {
+    Set<String> members =
+        observed
+            .storedState()
+            .disruption()
+            .lastStable()
+            .map(stable -> Set.copyOf(stable.pods().keySet()))
+            .orElse(Set.of());
+    return changes.stream()
+        .flatMap(
+            change ->
+                change.pods().stream()
+                    .filter(pod -> members.contains(pod) && observed.pod(pod).isEmpty())
+                    .map(_ -> change.before().quotaUsage(entry)))
+        .reduce(BigDecimal.ZERO, BigDecimal::add);
   }
 
   /**

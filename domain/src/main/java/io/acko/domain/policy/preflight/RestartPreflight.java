@@ -54,7 +54,7 @@ public final class RestartPreflight {
       ReconcileContext context, DisruptionRequest request, String description) {
     // Only a restart that ends stalled migrations passes the safety checks while another pod is
     // being replaced. Like any repair, it does not wait for a preflight.
-    if (!SuccessorCheck.applies(context.observed(), request.type())
+    if (!SuccessorCheck.checksRestart(context.observed(), request.type())
         || isSuccessorPending(context)) {
       return Optional.empty();
     }

@@ -14,16 +14,21 @@ import io.acko.domain.state.storage.UnusedStorage;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Checks that every pod could be scheduled again after a spec change, for example one that raises
  * the memory request.
  *
- * <p>Broken pods are an exception. If a broken pod could be scheduled with the change, the change
- * may repair that pod. The whole change then passes this check, even if other pods could not be
- * scheduled or a ResourceQuota has no room.
+ * <p>A broken pod is checked like any other, because it may recover with the spec that it has. The
+ * only exception is a pod that has no Kubernetes node with or without the change, such as the last
+ * pod of a scale-up beyond the machines. It would block every change, including a cure for the
+ * other pods.
  *
  * <p>The check runs before the change is written to the StatefulSets. From then on, a node drain
  * would also recreate pods with the change, and {@link SuccessorCheck} covers only the operator's
@@ -44,6 +49,25 @@ public final class SchedulingCheck {
      */
     List<String> pods() {
       return set.retainedPods().stream().limit(set.target()).toList();
+    }
+
+    /** Returns the new value of each constraint that changes. */
+    Set<Map.Entry<String, Object>> edits() {
+      Set<Map.Entry<String, Object>> edits = new HashSet<>(fields(after).entrySet());
+      edits.removeAll(fields(before).entrySet());
+      return edits;
+    }
+
+    private static Map<String, Object> fields(SchedulingConstraints pod) {
+      return Map.of(
+          "nodeSelector", pod.nodeSelector(),
+          "nodeAffinity", pod.nodeAffinity(),
+          "podAffinity", pod.podAffinity(),
+          "podAntiAffinity", pod.podAntiAffinity(),
+          "tolerations", pod.tolerations(),
+          "spread", pod.spread(),
+          "priorityClass", pod.priorityClass(),
+          "requests", pod.requests());
     }
   }
 
@@ -84,7 +108,7 @@ public final class SchedulingCheck {
         query,
         observed,
         changes.stream().flatMap(change -> change.pods().stream()).toList(),
-        changes.stream().map(Change::after).toList());
+        changes.stream().flatMap(change -> Stream.of(change.after(), change.before())).toList());
   }
 
   /** Creates the check. The observation must include the objects that {@link #addTo} requested. */
@@ -143,28 +167,40 @@ public final class SchedulingCheck {
   }
 
   private Optional<String> obstacle(SchedulingFacts facts, List<Preflight> preflights) {
-    List<String> obstacles = new ArrayList<>();
+    List<PodPlacement> placements = new ArrayList<>();
     for (Change change : changes) {
       for (String pod : change.pods()) {
-        Optional<String> obstacle =
-            new PodPlacement(observed, facts, preflights, change, pod, /* stopsNow= */ false)
-                .obstacle();
-        boolean isBroken =
-            observed.pod(pod).filter(one -> one.isFailing() && !one.isServerReady()).isPresent();
-        if (isBroken && obstacle.isEmpty()) {
-          // The change may repair this pod, so the whole change passes. The obstacles of all other
-          // pods are ignored, and the quota is not checked.
-          return Optional.empty();
-        }
-        // A broken pod does not serve anyway, so its obstacle does not block the change.
-        if (!isBroken) {
-          obstacle.ifPresent(
-              text -> obstacles.add(text + ", so " + pod + " could not start again"));
-        }
+        placements.add(
+            new PodPlacement(observed, facts, preflights, change, pod, /* stopsNow= */ false));
       }
     }
-    return obstacles.stream()
+    return placements.stream()
+        .flatMap(
+            one ->
+                one
+                    .obstacle()
+                    .filter(_ -> !lacksNodeAnyway(one, placements))
+                    .map(text -> text + ", so " + one.pod() + " could not start again")
+                    .stream())
         .findFirst()
         .or(new QuotaCheck(observed, facts, preflights, changes)::obstacle);
+  }
+
+  /**
+   * Returns whether the pod is Pending for a cause other than the change. Another pod must show
+   * that the same edits can be scheduled. Otherwise any change would pass while all pods are
+   * Pending.
+   */
+  private boolean lacksNodeAnyway(PodPlacement placement, List<PodPlacement> all) {
+    return observed
+            .pod(placement.pod())
+            .filter(pod -> pod.awaitsNode() && pod.isFailing())
+            .isPresent()
+        && !placement.losesEveryNode()
+        && all.stream()
+            .anyMatch(
+                other ->
+                    other.change().edits().containsAll(placement.change().edits())
+                        && other.obstacle().isEmpty());
   }
 }

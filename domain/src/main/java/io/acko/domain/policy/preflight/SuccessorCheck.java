@@ -17,6 +17,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.PodAdmission;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.SuccessorFacts;
 import io.acko.domain.observation.SuccessorQuery;
 import io.acko.domain.observation.UnwatchedResourceQuery;
@@ -34,6 +35,7 @@ import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -41,8 +43,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Before the operator stops a running server, checks that the pod's successor could start. The
- * successor is the pod that the StatefulSet creates in its place.
+ * Before the operator stops a running server, or replaces a broken pod that may recover, checks
+ * that the pod's successor could start. The successor is the pod that the StatefulSet creates in
+ * its place.
  *
  * <p>A quota, an admission policy or a Kubernetes node can have changed since the pod was created.
  * The pod then keeps running, but Kubernetes would not start it again. The check follows the steps
@@ -70,9 +73,9 @@ public final class SuccessorCheck {
 
   /**
    * Returns the query that checks whether the pods to restart could start again. The result is
-   * empty if the decision restarts no running pod, or if its observation already has the answer.
-   * The query runs twice for each restart: before it is recorded, and just before the pod is
-   * deleted.
+   * empty if the decision replaces no pod that needs the check, or if its observation already has
+   * the answer. The query runs twice for each restart: before it is recorded, and just before the
+   * pod is deleted.
    */
   public static Optional<SuccessorQuery> query(ReconcileDecision decision) {
     ObservedCluster observed = decision.observed();
@@ -85,7 +88,7 @@ public final class SuccessorCheck {
         .stateAlways()
         .journal()
         .recorded()
-        .filter(next -> applies(observed, next.type()))
+        .filter(next -> applies(observed, next.type(), next.pods().keySet()))
         .filter(next -> removesPod || stored.filter(next::isSameAs).isEmpty())
         .map(next -> query(observed, List.copyOf(next.pods().keySet())));
   }
@@ -135,7 +138,7 @@ public final class SuccessorCheck {
   public static Optional<WaitReason> obstacle(
       ObservedCluster observed, DisruptionRequest request, String description, Instant now) {
     Optional<SuccessorFacts> facts = observed.kubernetes().successors();
-    if (facts.isEmpty() || !applies(observed, request.type())) {
+    if (facts.isEmpty() || !applies(observed, request.type(), request.pods())) {
       return Optional.empty();
     }
     return request.pods().stream()
@@ -177,25 +180,52 @@ public final class SuccessorCheck {
         .isPresent();
   }
 
-  /**
-   * Only restarts are checked. A repair replaces a pod that is already broken, and other
-   * disruptions create no successor.
-   */
-  static boolean applies(ObservedCluster observed, DisruptionType type) {
+  /** Returns whether the disruption is a restart, and the user has not switched the check off. */
+  static boolean checksRestart(ObservedCluster observed, DisruptionType type) {
     return type instanceof DisruptionType.Restart && observed.resource().lifecycle().hasPreflight();
+  }
+
+  private static boolean applies(
+      ObservedCluster observed, DisruptionType type, Collection<String> pods) {
+    return checksRestart(observed, type)
+        || (type instanceof DisruptionType.Repair
+            && !type.replacesLostPod()
+            && observed.resource().lifecycle().hasPreflight()
+            && pods.stream()
+                .flatMap(pod -> observed.pod(pod).stream())
+                .anyMatch(pod -> mayRecover(observed, pod)));
+  }
+
+  /**
+   * Returns whether a broken pod may serve again without a repair. It has a Kubernetes node, and
+   * its revision has worked before. Any other broken pod has nothing to lose.
+   */
+  private static boolean mayRecover(ObservedCluster observed, ObservedPod pod) {
+    return pod.nodeName().isPresent()
+        && (pod.server() == ServerContainerState.ENDED
+            || pod.server() == ServerContainerState.RUNNING)
+        && UntestedRepair.hasServed(observed, pod);
   }
 
   private static Optional<Problem> obstacle(
       ObservedCluster observed, SuccessorFacts facts, String pod, Instant now) {
     Reading<PodPlacement> placement = placement(observed.withUnwatched(facts.placement()), pod);
+    // A repair waits only if the successor itself is refused or has no Kubernetes node. The other
+    // obstacles depend on other pods, which may be waiting for this repair.
+    boolean isRepair = observed.pod(pod).filter(one -> mayRecover(observed, one)).isPresent();
     return creationObstacle(observed, pod)
+        .filter(_ -> !isRepair)
         .or(() -> admissionObstacle(observed, facts, placement, pod))
         .or(
             () ->
                 switch (placement) {
                   case Reading.Unknown<PodPlacement>(String why) -> Optional.of(unknown(pod, why));
+                  case Reading.Known<PodPlacement>(PodPlacement known) when isRepair ->
+                      schedulingObstacle(known);
                   case Reading.Known<PodPlacement>(PodPlacement known) ->
-                      schedulingObstacle(known).or(() -> addressObstacle(observed, known, now));
+                      schedulingObstacle(known)
+                          .or(() -> competitionObstacle(known))
+                          .or(() -> addressObstacle(observed, known, now));
                 });
   }
 
@@ -245,15 +275,18 @@ public final class SuccessorCheck {
 
   private static Optional<Problem> schedulingObstacle(PodPlacement successor) {
     String pod = successor.pod();
-    Optional<String> unschedulable = successor.obstacle();
-    if (unschedulable.isPresent()) {
-      return Optional.of(
-          cannotStart(
-              pod,
-              pod + " could not be scheduled again: " + unschedulable.get(),
-              "provide such a Kubernetes node"));
-    }
+    return successor
+        .obstacle()
+        .map(
+            why ->
+                cannotStart(
+                    pod,
+                    pod + " could not be scheduled again: " + why,
+                    "provide such a Kubernetes node"));
+  }
 
+  private static Optional<Problem> competitionObstacle(PodPlacement successor) {
+    String pod = successor.pod();
     CompetingPods competing = CompetingPods.of(successor);
     if (!competing.leaveNoNode()) {
       return Optional.empty();

@@ -3,7 +3,6 @@ package io.acko.domain.policy.safety;
 import io.acko.domain.api.Provisional;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.Limit;
-import io.acko.domain.capacity.NodeMemory;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.checks.CapacityChecks;
 import io.acko.domain.disruption.facts.CapacityFacts;
@@ -19,8 +18,6 @@ import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.state.storage.OversizedStorage;
-import io.acko.domain.status.Category;
-import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
@@ -103,8 +100,8 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
    * cannot reach the servers. An accepted spec is not checked again, so a spec that reduces room
    * waits until the servers report their usage.
    *
-   * <p>The pods may need the spec in order to start. In that case the spec waits only if it could
-   * evict records, which cannot be undone.
+   * <p>Broken pods do not end that wait. An edit that only adds room never waits, so the user can
+   * always apply a cure by itself.
    */
   private static PolicyResult withoutUsage(ReconcileContext context, String why) {
     List<Usage> tightened = tightenedLimits(context);
@@ -128,33 +125,30 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
         Reason.USAGE_UNKNOWN,
         new Obstacle(
             NOT_APPLIED
-                + "it brings namespace %s closer to %s. The operator cannot check that the records fit, because %s. Wait until the servers report their usage, or revert that edit"
+                + "it brings namespace %s closer to %s. The operator cannot check that the records fit, because %s"
                     .formatted(first.namespace(), first.limit().setting(), why),
+            Optional.of(
+                first.limit() == Limit.POD_MEMORY
+                    ? "keep the earlier memory limit until the servers report their usage; if a pod fits on no Kubernetes node, lower only its request"
+                    : "revert that edit until the servers report their usage; the rest of the spec is then applied"),
             consent.offer(tightened)),
         RECHECK);
   }
 
   /**
-   * Returns whether waiting for the usage might never end, which is so in four cases:
+   * Returns whether waiting for the usage might never end, which is so in three cases. The spec
+   * then waits only if it could evict records, which cannot be undone.
    *
    * <ul>
    *   <li>A hibernated cluster starts no pod while its spec waits.
    *   <li>Servers with different replication factors may form no cluster until the spec is applied.
    *   <li>The spec brings the storage below the limit above which no server starts.
-   *   <li>A pod does not run, and might start with the new memory limit of the spec.
    * </ul>
    */
   private static boolean podsMayNeedSpec(ReconcileContext context) {
-    ClusterSpec earlier = inEffect(context);
-    if (context.resource().hasStoppedForHibernation()
+    return context.resource().hasStoppedForHibernation()
         || RoomReduction.isChangingFactors(context)
-        || RoomReduction.letsServersStart(context)) {
-      return true;
-    }
-    return NodeMemory.limitIn(context.spec()) != NodeMemory.limitIn(earlier)
-        && context.resource().status().problems().stream()
-            .filter(Problem::needsPerson)
-            .anyMatch(problem -> problem.is(Category.POD) || problem.is(Category.NODE));
+        || RoomReduction.letsServersStart(context);
   }
 
   /**
@@ -169,7 +163,8 @@ public final class CapacityGuardPolicy implements ReconcilePolicy {
       return List.of();
     }
     Set<String> emptied =
-        context.observed().startedServers().isEmpty() || resource.hasStoppedForHibernation()
+        context.observed().pods().stream().allMatch(pod -> pod.server().isKnownToBeDown())
+                || resource.hasStoppedForHibernation()
             ? NonPersistentNamespaces.namespaces(applied.get(), context.names())
             : Set.of();
     return RoomReduction.since(inEffect(context), context).stream()

@@ -60,13 +60,13 @@ class PreflightPodPolicyTest {
   }
 
   @Test
-  void protectsAClusterThatIsDownButNotOneThatAChangeHasBroken() {
+  void testsAChangeInAnOutageEvenDuringARollout() {
     PreflightFixture test = PreflightFixture.upgrading();
     test.cluster.podNames().forEach(pod -> test.cluster.pod(pod).down("CrashLoopBackOff"));
     assertThat(test.preflights()).hasSize(1);
 
     test.cluster.withSpec(test.cluster.spec());
-    assertThat(test.change("{" + MORE_FILES + "}").preflights()).isEmpty();
+    assertThat(test.change("{" + MORE_FILES + "}").preflights()).hasSize(1);
   }
 
   @Test

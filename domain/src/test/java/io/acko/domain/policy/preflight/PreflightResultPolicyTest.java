@@ -4,6 +4,7 @@ import static io.acko.domain.policy.preflight.PreflightFixture.NO_IMAGE;
 import static io.acko.domain.policy.preflight.PreflightFixture.REJECTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.TestCluster;
 import io.acko.domain.breaker.BreakerClosedState;
 import io.acko.domain.breaker.BreakerHalfOpenState;
 import io.acko.domain.breaker.BreakerOpenState;
@@ -13,11 +14,16 @@ import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ReconcileResult;
+import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Headline;
+import io.acko.domain.status.Reason;
+import io.acko.domain.status.StableClusterSnapshot;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PreflightResultPolicyTest {
   private static final String REFERRAL = "; acko status lists other ways out";
@@ -117,22 +123,111 @@ class PreflightResultPolicyTest {
   }
 
   @Test
-  void aChangeThatMayRepairAPodDoesNotWaitForRoom() {
-    test.withPod(NO_ROOM).cluster.pod("demo-0-2").down("CrashLoopBackOff");
+  void anUntestedImageKeepsWaitingForRoomWhenPodsBreak() {
+    test.withPod(NO_ROOM);
 
-    assertThat(test.steps()).contains("Apply StatefulSet");
-    assertThat(warnings(test.reconcile()).toString())
-        .contains("PreflightSkipped", "may repair demo-0-2", "Too many pods");
+    for (String pod : test.cluster.podNames()) {
+      test.cluster.pod(pod).down("CrashLoopBackOff");
+      assertThat(test.steps()).doesNotContain("Apply StatefulSet");
+    }
+    test.reconcile();
+    assertThat(test.cluster.status().problem(Reason.PREFLIGHT_HAS_NO_ROOM)).isPresent();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          podSpec: {aerospikeContainer: {resources: {limits: {memory: 9Gi}}}} | true
+          podSpec: {nodeSelector: {pool: next}}                               | true
+          podSpec: {aerospikeContainer: {resources: {limits: {memory: 7Gi}}}} | false
+          podSpec: {sidecars: [{name: a, image: i}]}                          | false
+          aerospikeConfig: {service: {proto-fd-max: 20000}}                   | false
+          podSpec: {affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: zone}]}}} | false
+          """)
+  void aBrokenPodGetsAChangeWithoutRoomOnlyIfThereIsNothingNewToTest(
+      String change, boolean passes) {
+    PreflightFixture limited =
+        new PreflightFixture(
+            "{podSpec: {aerospikeContainer: {resources: {limits: {memory: 8Gi}}}}}");
+    limited.change("{" + change + "}").rejecting(FailureReason.QUOTA_EXCEEDED, _ -> true);
+    assertThat(limited.steps()).doesNotContain("Apply StatefulSet");
+
+    limited
+        .cluster
+        .pod("demo-0-2")
+        .restartContainer()
+        .restartContainer()
+        .server(ServerContainerState.RUNNING);
+
+    assertThat(limited.steps().contains("Apply StatefulSet")).isEqualTo(passes);
   }
 
   @Test
-  void reportsThatAClusterWithoutAServerGetsNoPreflight() {
-    test.cluster.podNames().forEach(pod -> test.cluster.pod(pod).down("CrashLoopBackOff"));
+  void theCorrectionOfASpecThatHasNeverServedDoesNotWaitForRoom() {
     test.cluster.withSpec(test.cluster.spec());
-    test.change("{aerospikeConfig: {service: {proto-fd-max: 20000}}}");
+    test.cluster.addPod("demo-0-2", 0, TestCluster.KEY).down("CrashLoopBackOff");
+    test.change("{image: \"aerospike:ce-8.1.2.1\"}").withPod(NO_ROOM);
+
+    assertThat(test.steps()).contains("Apply StatefulSet");
+    assertThat(warnings(test.reconcile()).toString())
+        .contains("PreflightSkipped", "demo-0-2 cannot start", "Too many pods");
+  }
+
+  @Test
+  void aNewRackThatCannotStartLetsNoUntestedChangeReachTheOtherRacks() {
+    String grown = "{size: 4, rackConfig: {racks: [{id: 1}, {id: 2}]}%s}";
+    PreflightFixture racks = new PreflightFixture("{size: 2, rackConfig: {racks: [{id: 1}]}}");
+    racks.change(grown.formatted("")).cluster.withSpec(racks.cluster.spec());
+    racks.cluster.addPod("demo-2-0", 2, TestCluster.KEY).down("CrashLoopBackOff");
+
+    racks.change(grown.formatted(", image: \"aerospike:ce-8.1.2.1\"")).withPod(NO_ROOM);
+
+    assertThat(racks.preflights().getFirst().shortage()).isPresent();
+    assertThat(racks.preflights().getFirst().skipReason()).isEmpty();
+  }
+
+  @Test
+  void aRolloutThatAnOutageInterruptsLetsNoUntestedChangeThrough() {
+    test.cluster.withSpec(test.cluster.spec());
+    test.cluster.addPod("demo-0-2", 0, TestCluster.KEY);
+    StableClusterSnapshot stable =
+        new StableClusterSnapshot(
+            TestCluster.KEY,
+            test.cluster.safety().uids(test.cluster.podNames()),
+            test.cluster.now());
+    test.cluster.operatorState(
+        test.cluster.operatorState().withDisruption(state -> state.withStable(stable)));
+    test.cluster.podNames().forEach(pod -> test.cluster.pod(pod).down("Error"));
+
+    test.change("{image: \"aerospike:ce-8.1.2.1\"}").withPod(NO_ROOM);
+
+    assertThat(test.steps()).doesNotContain("Apply StatefulSet");
+  }
+
+  @Test
+  void anImageThatCannotBePulledIsReplacedWithoutRoom() {
+    test.withPod(NO_ROOM)
+        .cluster
+        .pod("demo-0-2")
+        .failing(NO_IMAGE)
+        .server(ServerContainerState.ABSENT);
+    assertThat(test.steps()).contains("Apply StatefulSet");
+
+    test.withoutPod()
+        .change("{aerospikeConfig: {service: {proto-fd-max: 20000}}}")
+        .withPod(NO_ROOM);
+    assertThat(test.steps()).doesNotContain("Apply StatefulSet");
+  }
+
+  @Test
+  void reportsThatAClusterThatNeverFormedGetsNoPreflight() {
+    test.cluster.podNames().forEach(pod -> test.cluster.pod(pod).down("CrashLoopBackOff"));
+    test.cluster.status(ClusterStatus.NONE);
 
     assertThat(warnings(test.reconcile()).toString())
-        .contains("PreflightSkipped", "No server is running");
+        .contains("PreflightSkipped", "has never formed");
   }
 
   @Test
@@ -207,10 +302,12 @@ class PreflightResultPolicyTest {
     assertThat(test.withPod(crash, ServerContainerState.ABSENT).steps()).isEmpty();
 
     test.cluster.pod("demo-0-2").down("CrashLoopBackOff");
+    assertThat(test.steps()).doesNotContain("Apply StatefulSet");
 
+    test.cluster.pod("demo-0-2").failing(NO_IMAGE).server(ServerContainerState.ABSENT);
     assertThat(test.steps()).contains("Apply StatefulSet");
     assertThat(warnings(test.reconcile()).toString())
-        .contains("PreflightSkipped", "may repair demo-0-2", "injected-init");
+        .contains("PreflightSkipped", "demo-0-2 cannot start", "injected-init");
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.SchedulingFacts;
 import io.acko.domain.observation.SchedulingQuery;
+import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.plan.WaitReason;
@@ -30,6 +31,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Three pods of 10Gi run on the Kubernetes nodes a, b and c, of 16Gi each. Node d has another
@@ -47,6 +49,7 @@ class SchedulingCheckTest {
 
   private PreflightFixture test = new PreflightFixture("{" + BASE + "}");
   private final Map<String, Reading<SortedSet<String>>> volumes = new TreeMap<>();
+  private final Set<String> pending = new TreeSet<>();
   private String preemptionPolicy = "PreemptLowerPriority";
   private int priorityOfNeighbor;
   private List<JsonObject> quotas = List.of();
@@ -174,11 +177,22 @@ class SchedulingCheckTest {
     assertThat(test.preflights()).hasSize(2);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void keepsWaitingWhenPodsBreak(int broken) {
+    change("nodeSelector: {zone: typo}");
+    test.cluster.podNames().stream()
+        .limit(broken)
+        .forEach(pod -> test.cluster.pod(pod).down("OOMKilled"));
+
+    assertThat(waitMessage()).contains("{zone=typo}", "demo-0-0");
+    assertThat(result(_ -> new Reading.Unknown<>("timeout"))).isInstanceOf(PolicyResult.Wait.class);
+  }
+
   @Test
-  void letsAChangeThroughThatMayRepairABrokenPod() {
+  void aChangeThatSuitsOnlyTheBrokenPodWaits() {
     change(MEMORY.formatted("15Gi")).withPod(NO_ROOM).withReadySmallPod();
     test.cluster.pod("demo-0-2").down("OOMKilled");
-    assertThat(waitMessage()).contains("demo-0-0");
 
     assertThat(
             result(
@@ -186,7 +200,86 @@ class SchedulingCheckTest {
                   facts.pods().remove("c");
                   return new Reading.Known<>(facts);
                 }))
-        .isInstanceOf(PolicyResult.InSync.class);
+        .asString()
+        .contains("CHANGE_UNSCHEDULABLE", "demo-0-0");
+  }
+
+  @Test
+  void aCureThatFitsPassesInAnOutageUnlessItIsMixedWithAMistake() {
+    test.cluster.podNames().forEach(pod -> test.cluster.pod(pod).down("OOMKilled"));
+
+    change(MEMORY.formatted("14Gi")).withPod(true);
+    assertThat(result()).isInstanceOf(PolicyResult.InSync.class);
+
+    change(MEMORY.formatted("14Gi") + ", nodeSelector: {zone: typo}");
+    assertThat(waitMessage()).contains("{zone=typo}");
+  }
+
+  @Test
+  void aBrokenPodOfOneRackLetsNoMistakeInAnotherRackThrough() {
+    test = new PreflightFixture("{" + BASE + ", rackConfig: {racks: [{id: 1}, {id: 2}]}}");
+    test.change(
+        "{podSpec: {%s}, rackConfig: {racks: [{id: 1}, {id: 2, zone: typo}]}}"
+            .formatted(MEMORY.formatted("11Gi")));
+    test.cluster.pod("demo-1-0").down("OOMKilled");
+    assertThat(waitMessage()).contains("typo", "demo-2-0");
+
+    makePending("demo-2-0");
+    assertThat(waitMessage()).contains("typo", "demo-2-0");
+  }
+
+  @Test
+  void aPodThatHasNoNodeAnywayBlocksNoCureOfTheOthers() {
+    change(MEMORY.formatted("14Gi")).withPod(NO_ROOM).withReadySmallPod();
+    makePending("demo-0-2");
+
+    assertThat(result()).isInstanceOf(PolicyResult.InSync.class);
+  }
+
+  @Test
+  void aPendingPodKeepsTheOnlyNodeThatCouldRunIt() {
+    change(MEMORY.formatted("14Gi")).withPod(NO_ROOM).withReadySmallPod();
+    makePending("demo-0-2");
+
+    // The node c has room for 10Gi, but not for 14Gi.
+    assertThat(
+            result(
+                facts -> {
+                  facts.pods().put("c", List.of(pod("other", "4Gi", 0)));
+                  return new Reading.Known<>(facts);
+                }))
+        .asString()
+        .contains("CHANGE_UNSCHEDULABLE", "demo-0-2");
+  }
+
+  @Test
+  void pendingPodsGetOnlyASelectorThatANodeMatches() {
+    test.cluster.podNames().forEach(this::makePending);
+
+    change("nodeSelector: {zone: typo}");
+    assertThat(waitMessage()).contains("{zone=typo}");
+
+    change("nodeSelector: {zone: east}, tolerations: [{operator: Exists}]").withPod(true);
+    assertThat(result()).isInstanceOf(PolicyResult.InSync.class);
+  }
+
+  @Test
+  void aBrokenOrMissingPodFreesNoQuota() {
+    String quota = "{metadata: {name: team}, status: {hard: {memory: 32Gi}, used: {memory: %s}}}";
+    change(MEMORY.formatted("11Gi"));
+
+    test.cluster.pod("demo-0-2").down("OOMKilled");
+    quotas = List.of(Doc.of(quota.formatted("30Gi")));
+    assertThat(waitMessage()).contains("ResourceQuota team");
+
+    test.cluster.without("demo-0-2");
+    quotas = List.of(Doc.of(quota.formatted("20Gi")));
+    assertThat(waitMessage()).contains("ResourceQuota team");
+  }
+
+  private void makePending(String pod) {
+    pending.add(pod);
+    test.cluster.pod(pod).failing(NO_ROOM).server(ServerContainerState.ABSENT);
   }
 
   @Test
@@ -222,8 +315,12 @@ class SchedulingCheckTest {
     pods.put("d", List.of(neighbor));
     List<String> members = test.cluster.podNames();
     for (int i = 0; i < members.size(); i++) {
-      test.cluster.pod(members.get(i)).on(NODES.get(i));
-      pods.put(NODES.get(i), List.of(pod(members.get(i), "10Gi", 0), neighbor));
+      test.cluster.pod(members.get(i)).on(pending.contains(members.get(i)) ? "" : NODES.get(i));
+      pods.put(
+          NODES.get(i),
+          List.of(
+              pod(pending.contains(members.get(i)) ? "stranger" : members.get(i), "10Gi", 0),
+              neighbor));
     }
     SchedulingQuery query =
         SchedulingCheck.addTo(UnwatchedResourceQuery.NOTHING, test.observed())

@@ -185,9 +185,37 @@ class SuccessorCheckTest {
 
   @ParameterizedTest
   @MethodSource("otherDisruptions")
-  void onlyRestartsAreChecked(DisruptionRequest request) {
+  void otherDisruptionsOfAServingPodAreNotChecked(DisruptionRequest request) {
     assertThat(query(cluster.observed(), recorded(request, "5EED"))).isEmpty();
     assertThat(obstacle(answered(DryRun.DENIED, Hosts.BOTH_TAINTED), request)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ENDED, true", "RUNNING, true", "ABSENT, false"})
+  void aRepairIsCheckedIfThePodMayRecover(ServerContainerState server, boolean isChecked) {
+    DisruptionRequest repair = DisruptionRequest.repair(POD, RestartReason.CONFIG_CHANGED);
+    cluster.pod(POD).server(server);
+
+    assertThat(query(cluster.observed(), recorded(repair, "")).isPresent()).isEqualTo(isChecked);
+    assertThat(obstacle(answered(DryRun.ADMITTED, Hosts.BOTH_TAINTED), repair).isPresent())
+        .isEqualTo(isChecked);
+    assertThat(obstacle(answered(DryRun.ADMITTED, Hosts.NOT_READ), repair).isPresent())
+        .isEqualTo(isChecked);
+    assertThat(obstacle(answered(DryRun.DENIED, Hosts.BOTH_FIT), repair).isPresent())
+        .isEqualTo(isChecked);
+    assertThat(obstacle(answered(DryRun.QUOTA_FULL, Hosts.LOCAL_VOLUME), repair)).isEmpty();
+  }
+
+  @Test
+  void aPodWhoseRevisionHasNeverServedIsRepairedUnchecked() {
+    cluster.withSpec(TestCluster.changed(cluster.spec()));
+    cluster.addPod(POD, 0, TestCluster.KEY).on("a").down("CrashLoopBackOff");
+
+    assertThat(
+            obstacle(
+                answered(DryRun.DENIED, Hosts.BOTH_TAINTED),
+                DisruptionRequest.repair(POD, RestartReason.CONFIG_CHANGED)))
+        .isEmpty();
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.acko.domain.policy.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.FullText;
 import io.acko.domain.TestCluster;
@@ -18,6 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The nodes use 10% of their storage. */
 class CapacityGuardPolicyTest {
+  private static final String MEMORY_LIMIT =
+      "{podSpec: {aerospikeContainer: {resources: {limits: {memory: %s}}}}}";
   private static final String SPEC =
       "{aerospikeConfig: {namespaces: [{name: test, replication-factor: 2, nsup-period: 5, storage-engine: {type: memory, data-size: 1G, %s}}]}}";
 
@@ -102,15 +105,59 @@ class CapacityGuardPolicyTest {
   }
 
   @Test
-  void lowerMemoryLimitWaitsForTheUsageUnlessAPodFails() {
-    TestCluster cluster =
-        overlaid("{podSpec: {aerospikeContainer: {resources: {limits: {memory: 3Gi}}}}}");
+  void lowerMemoryLimitKeepsWaitingForTheUsageWhenAPodFails() {
+    TestCluster cluster = overlaid(MEMORY_LIMIT.formatted("3Gi"));
     cluster.podNames().forEach(pod -> cluster.pod(pod).unreachable());
     assertThat(waitOf(cluster)).contains(Reason.USAGE_UNKNOWN);
 
     cluster.pod("demo-0-2").down("CrashLoopBackOff");
     cluster.reconcile();
+    assertThat(waitOf(cluster)).contains(Reason.USAGE_UNKNOWN);
+    assertThat(new CapacityGuardPolicy().evaluate(cluster.context()))
+        .asString()
+        .contains("lower only its request");
+  }
 
+  @Test
+  void higherMemoryLimitPassesInAnOutageButTakesNoTighterLimitAlong() {
+    ClusterSpec limited = with(Clusters.persistent(3), MEMORY_LIMIT.formatted("3Gi"));
+    TestCluster cluster = TestCluster.stable(limited).withPvcs();
+    cluster.status(cluster.status().withAppliedSpec(limited.document())).reconcile();
+    cluster.podNames().forEach(pod -> cluster.pod(pod).down("OOMKilled"));
+    cluster.reconcile();
+    ClusterSpec cure = with(limited, MEMORY_LIMIT.formatted("6Gi"));
+
+    assertThat(waitOf(cluster.withUnappliedSpec(cure))).isEmpty();
+
+    String fuller =
+        "{aerospikeConfig: {namespaces: [{name: test, replication-factor: 2, storage-engine: {type: device, file: /opt/aerospike/data/test.dat, filesize: 4294967296, stop-writes-used-pct: 6}}]}}";
+    assertThat(waitOf(cluster.withUnappliedSpec(with(cure, fuller))))
+        .contains(Reason.USAGE_UNKNOWN);
+  }
+
+  @Test
+  void limitOfOneRackKeepsWaitingWhileThatRackIsDown() {
+    String racks = "{rackConfig: {racks: [{id: 1}, {id: 2%s}]}}";
+    TestCluster cluster = TestCluster.stable(with(TestCluster.spec(3), racks.formatted("")));
+    cluster.reconcile();
+    String own = SPEC.formatted("stop-writes-used-pct: 6");
+    cluster.withUnappliedSpec(
+        with(cluster.spec(), racks.formatted(", " + own.substring(1, own.length() - 1))));
+    assertThat(waitOf(cluster)).contains(Reason.INSUFFICIENT_CAPACITY);
+
+    cluster.pod("demo-2-0").down("CrashLoopBackOff");
+
+    assertThat(waitOf(cluster.joined("AB1"))).contains(Reason.INSUFFICIENT_CAPACITY);
+  }
+
+  @Test
+  void recordsInMemoryCountUntilEveryServerIsKnownToBeDown() {
+    TestCluster cluster = edited("stop-writes-used-pct: 6");
+
+    cluster.podNames().forEach(pod -> cluster.pod(pod).server(ServerContainerState.UNKNOWN));
+    assertThat(waitOf(cluster)).contains(Reason.USAGE_UNKNOWN);
+
+    cluster.podNames().forEach(pod -> cluster.pod(pod).down("OOMKilled"));
     assertThat(waitOf(cluster)).isEmpty();
   }
 
@@ -170,7 +217,11 @@ class CapacityGuardPolicyTest {
   private static TestCluster overlaid(String edit) {
     TestCluster cluster = TestCluster.stable(3);
     cluster.reconcile();
-    return cluster.withSpec(ClusterSpec.read(cluster.spec().document().overlaidBy(Doc.of(edit))));
+    return cluster.withSpec(with(cluster.spec(), edit));
+  }
+
+  private static ClusterSpec with(ClusterSpec spec, String edit) {
+    return ClusterSpec.read(spec.document().overlaidBy(Doc.of(edit)));
   }
 
   private static Optional<Reason> waitOf(TestCluster cluster) {

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Simulates the kubelet: starts, probes and terminates the containers of pods. */
@@ -335,6 +336,10 @@ final class Kubelet implements StoreChange.Listener {
 
   /** Kills the server container. It restarts in the same pod after a short delay. */
   void crash(ObjectKey key) {
+    crash(key, () -> random.between(Duration.ofMillis(300), FIRST_CRASH_WAIT));
+  }
+
+  void crash(ObjectKey key, Supplier<Duration> delay) {
     store
         .get(key)
         .filter(pod -> pod.pod().running() && !pod.terminating())
@@ -349,8 +354,7 @@ final class Kubelet implements StoreChange.Listener {
                   pod,
                   state ->
                       state.failing("Error: exit code 137", ContainerExit.KILLED, engine.now()));
-              Duration wait = random.between(Duration.ofMillis(300), FIRST_CRASH_WAIT);
-              engine.after(wait, () -> start(pod, FIRST_CRASH_WAIT));
+              engine.after(delay.get(), () -> start(pod, FIRST_CRASH_WAIT));
             });
   }
 

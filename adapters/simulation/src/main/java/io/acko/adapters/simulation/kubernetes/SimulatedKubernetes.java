@@ -135,6 +135,14 @@ public final class SimulatedKubernetes {
     kubelet.crash(pod);
   }
 
+  /**
+   * Kills a pod's server, and restarts it after this delay. A real kubelet restarts a container at
+   * once if it has run for ten minutes, and otherwise backs off.
+   */
+  public void crash(ObjectKey pod, Duration delay) {
+    kubelet.crash(pod, () -> delay);
+  }
+
   /** Fails the Kubernetes node of a pod. The control plane detects this after a delay. */
   public void failNodeOf(ObjectKey pod) {
     kubelet.failNodeOf(pod, Optional.empty(), /* reboots= */ false);

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that the StatefulSet of a running rack never gets a pod template that no Kubernetes node
- * can run. With such a template, the next pod that is restarted or evicted would stay Pending. The
- * user can accept that risk with {@code lifecycle.preflight: false}.
+ * Checks that the StatefulSet of a rack with pods never gets a pod template that no Kubernetes node
+ * can run. With such a template, the next pod that is restarted or evicted would stay Pending. An
+ * outage is no excuse. The user can accept that risk with {@code lifecycle.preflight: false}.
  */
 public final class SchedulableChangeOracle implements Oracle {
   private final ObjectStore store;
@@ -30,7 +30,7 @@ public final class SchedulableChangeOracle implements Oracle {
     }
     if (isSchedulable(change.before())
         && !isSchedulable(change.after())
-        && isRunning(change.before())) {
+        && hasPods(change.before())) {
       violations.reportBlocking(
           this, change.key() + " got a pod template that no Kubernetes node can run");
     }
@@ -41,10 +41,10 @@ public final class SchedulableChangeOracle implements Oracle {
   }
 
   /**
-   * Returns whether the StatefulSet has a ready pod that the spec still requires. Always false if
-   * the cluster has no applied spec yet, hibernates or resumes, or has disabled the preflight.
+   * Returns whether the StatefulSet has a pod that the spec still requires. Always false if the
+   * cluster has no applied spec yet, hibernates or resumes, or has disabled the preflight.
    */
-  private boolean isRunning(StoredObject set) {
+  private boolean hasPods(StoredObject set) {
     List<String> desired =
         store.list(Kinds.CLUSTER).stream()
             .filter(cluster -> cluster.clusterStatus().appliedSpec().isPresent())
@@ -53,8 +53,8 @@ public final class SchedulableChangeOracle implements Oracle {
             .flatMap(cluster -> new ExpectedState(store, cluster).podNames().stream())
             .toList();
     return store.list(Kinds.POD).stream()
-        .filter(
-            pod -> pod.owner().equals(Optional.of(set.uid())) && desired.contains(pod.key().name()))
-        .anyMatch(pod -> pod.pod().ready() && !pod.terminating());
+        .anyMatch(
+            pod ->
+                pod.owner().equals(Optional.of(set.uid())) && desired.contains(pod.key().name()));
   }
 }
