@@ -51,6 +51,38 @@ class PersistedKeysTest {
       Keys that Kubernetes or other tools set on their own are not listed.
       """;
 
+  private static final String VOLUME_FORMATS =
+      """
+
+      ### Formats on a volume
+
+      The markers on a volume outlive the pod, so every later release reads these formats.
+      They are ASCII text. One space separates two fields, and each line ends with a line feed.
+      `FILE` stands for the path of a data file.
+
+      | File | Content | Meaning |
+      |---|---|---|
+      | `.acko-initialized` | `ID POD` | `ID` is the value of `acko.io/volume-init-id`. The marker counts only if both fields are those of the pod. |
+      | `FILE.acko-lock` | empty | Only a `flock(2)` lock on the file counts. The file stays when its server ends, and every user may write it. |
+      | `FILE.acko-emptied` | empty | It is written before the data file is truncated. An empty data file is then no loss. The marker never permits an erasure. |
+      | `FILE.acko-unfilled` | `started` | A server is being filled, or was killed meanwhile. Only one data file of the pod needs this marker. |
+      | | empty | The fill is incomplete, but no server was killed during it. |
+      | `FILE.acko-witness` | `POD KEY SIZE NAMESPACE=FACTOR`, and then the line `HOST GENERATION UPTIME TIME` for each other member | The cluster was stable with this pod. Only the first data file of a namespace gets this witness. |
+      | | `POD KEY` | The pod may have received other records since that cluster, so the operator's witness for that key no longer counts. |
+      | | `POD KEY late-deletes` | The pod may have the only copy of a record, so it keeps its records. Each data file of the namespace gets this note. The key is `0` if the note was written while the server was being stopped. |
+      | | empty | A write to a full disk has failed. No witness counts, not even the operator's. |
+
+      In a witness, `KEY` is the cluster key in upper-case hexadecimal, `SIZE` is the size of the cluster, and `FACTOR` is the replication factor.
+      `GENERATION` and `UPTIME` are the member's statistics `cluster_generation` and `uptime`. `TIME` is the moment at which the pod read them, in seconds since 1970.
+
+      A raw device has no marker files. A pod writes two notes into its header of 8 MiB instead. Each note ends with a zero byte, and has no final line feed.
+
+      | Offset in bytes | Content | Meaning |
+      |---|---|---|
+      | 0 | `acko-erasing END` | An erasure is unfinished. The next pod zeroes the bytes from 4,096 to the decimal offset `END`, and then the first 4,096 bytes. |
+      | 8,384,512 | One of the three texts of a witness, followed by zeros up to the end of the header | The same as in a file. Zeros alone mean that there is no witness. |
+      """;
+
   private static List<String> find(String regex, String text) {
     return Pattern.compile(regex)
         .matcher(text)
@@ -167,7 +199,8 @@ class PersistedKeysTest {
     return "\n## "
         + title
         + "\n\n| Name | Where | Written by | Purpose |\n|---|---|---|---|\n"
-        + rows;
+        + rows
+        + (kind == Kind.POD_FILE ? VOLUME_FORMATS : "");
   }
 
   private static String row(PersistedKey key) {

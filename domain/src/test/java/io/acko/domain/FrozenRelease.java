@@ -17,9 +17,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a release stored in Kubernetes, as files with one JSON object per line. The upgrade tests
- * write them once, with {@code -Drelease.freeze=VERSION}. They never change after the release. With
- * {@code -Drelease.compare=true} too, the same run only compares its objects with the files.
+ * What a release stored in Kubernetes and on volumes, as files with one JSON object per line. The
+ * upgrade tests write them once, with {@code -Drelease.freeze=VERSION}. They never change after the
+ * release. With {@code -Drelease.compare=true} too, the same run only compares its objects with the
+ * files.
  */
 public record FrozenRelease(String version) {
   private static final Path DIRECTORY =

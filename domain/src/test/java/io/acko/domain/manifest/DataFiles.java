@@ -7,9 +7,10 @@ import java.nio.ByteOrder;
 
 /** Builds the beginning of a data file or device, with the fields that the scripts read. */
 final class DataFiles {
+  private static final long MAGIC = 0x4349747275730322L;
   private static final int NAMESPACE_OFFSET = 12;
-  private static final int LAST_VERSION_OFFSET = 4096 + 4095 * 16;
-  private static final long MASTER_FLAG = 1L << 61;
+  static final int LAST_VERSION_OFFSET = 4096 + 4095 * 16;
+  static final long MASTER_FLAG = 1L << 61;
 
   private DataFiles() {}
 
@@ -17,7 +18,7 @@ final class DataFiles {
   static byte[] header(String namespace, String key) {
     return ByteBuffer.allocate(LAST_VERSION_OFFSET + 16)
         .order(ByteOrder.nativeOrder())
-        .put("magic".getBytes(ISO_8859_1))
+        .putLong(MAGIC)
         .put(NAMESPACE_OFFSET, namespace.getBytes(ISO_8859_1))
         .putLong(LAST_VERSION_OFFSET, MASTER_FLAG | Long.parseLong(key, 16))
         .array();

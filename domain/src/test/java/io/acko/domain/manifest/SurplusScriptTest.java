@@ -5,12 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.observation.RestartWitness;
 import io.acko.domain.observation.StartupFiles;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,12 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.Semaphore;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,14 +40,6 @@ class SurplusScriptTest {
 
   private static final String DATA = data("test", "A0");
 
-  private static final String STABLE =
-      "cluster_size=3;cluster_key=A0;cluster_generation=7;uptime=100;system_free_mem_pct=80;"
-          + "migrate-threads=1;min-cluster-size=2;ns_cluster_size=3;effective_replication_factor=2;"
-          + "replication-factor=2;migrate_fresh_partitions=0;migrate_tx_partitions_remaining=0;"
-          + "migrate_rx_partitions_remaining=0;migrate_records_transmitted=5;data_used_pct=10;"
-          + "storage-engine.stop-writes-used-pct=70;storage-engine.evict-used-pct=0;"
-          + "stop-writes-sys-memory-pct=90;stop_writes=false;hwm_breached=false;namespaces=test;"
-          + "write-commit-level-override=all;storage-engine.file[0]=/test.dat";
   private static final String WITHOUT_POD =
       "cluster_size=2;ns_cluster_size=2;cluster_key=B0;cluster_generation=8;migrate_fresh_partitions=0";
 
@@ -73,78 +56,13 @@ class SurplusScriptTest {
 
   @TempDir Path directory;
   private UnaryOperator<String> edit = UnaryOperator.identity();
-  private final List<Node> nodes = new ArrayList<>();
-
-  /** Gives all its values in response to each command that has fields. */
-  private static final class Node {
-    private final ServerSocket socket;
-    private final Map<String, String> values = new ConcurrentHashMap<>();
-    private final BlockingQueue<String> changes = new LinkedBlockingQueue<>();
-    private final Semaphore rounds = new Semaphore(0);
-
-    Node(int number, int port) throws IOException {
-      socket = new ServerSocket(port, 5, InetAddress.getByName("127.0.0." + number));
-      set(STABLE + ";node=A" + number);
-      Thread.ofVirtual().start(this::serve);
-    }
-
-    void set(String fields) {
-      Stream.of(fields.split(";", -1))
-          .map(field -> field.split("=", 2))
-          .forEach(pair -> values.put(pair[0], pair[1]));
-    }
-
-    /** Waits until the task {@code watch} has begun this many further rounds. */
-    void awaitRounds(int count) throws InterruptedException {
-      rounds.drainPermits();
-      rounds.acquire(count);
-    }
-
-    private void serve() {
-      try {
-        while (!socket.isClosed()) {
-          Socket client = socket.accept();
-          Thread.ofVirtual().start(() -> serve(client));
-        }
-      } catch (IOException closed) {
-        // The test has ended.
-      }
-    }
-
-    private void serve(Socket client) {
-      try (client) {
-        DataInputStream in = new DataInputStream(client.getInputStream());
-        while (!values.containsKey("silent")) {
-          String request = new String(in.readNBytes((int) in.readLong()), ISO_8859_1).strip();
-          String response = "\2\1\0\0\0\0\0\0" + request + "\t" + respond(request) + "\n";
-          client.getOutputStream().write(response.getBytes(ISO_8859_1));
-        }
-      } catch (IOException closed) {
-        // The script has disconnected.
-      }
-    }
-
-    private String respond(String request) {
-      if (request.startsWith("set-config")) {
-        changes.add(request);
-      }
-      if (request.equals("cluster-stable:ignore-migrations=true")) {
-        rounds.release();
-      }
-      if (request.startsWith("cluster-stable")) {
-        return values.getOrDefault("cluster-stable", values.getOrDefault("cluster_key", ""));
-      }
-      return values.getOrDefault(
-          request,
-          values.entrySet().stream().map(Object::toString).collect(Collectors.joining(";")));
-    }
-  }
+  private final List<ScriptedNode> nodes = new ArrayList<>();
 
   @BeforeEach
   void createPod() throws IOException {
-    nodes.add(new Node(1, 0));
-    nodes.add(new Node(2, nodes.getFirst().socket.getLocalPort()));
-    nodes.add(new Node(3, nodes.getFirst().socket.getLocalPort()));
+    nodes.add(new ScriptedNode(1, 0));
+    nodes.add(new ScriptedNode(2, nodes.getFirst().port()));
+    nodes.add(new ScriptedNode(3, nodes.getFirst().port()));
     Files.createDirectory(directory.resolve("etc"));
     write("etc/aerospike.conf", conf("file %1$s/test.dat %1$s/shadow.dat"));
     write(
@@ -161,8 +79,8 @@ class SurplusScriptTest {
 
   @AfterEach
   void stopServers() throws IOException {
-    for (Node node : nodes) {
-      node.socket.close();
+    for (ScriptedNode node : nodes) {
+      node.close();
     }
   }
 
@@ -241,7 +159,7 @@ class SurplusScriptTest {
 
     run("record");
     nodes.forEach(one -> one.values.clear());
-    nodes.forEach(one -> one.set(STABLE + ";node=A1;" + WITHOUT_POD));
+    nodes.forEach(one -> one.set(ScriptedNode.STABLE + ";node=A1;" + WITHOUT_POD));
 
     assertThat(decide()).isEqualTo("keeps");
   }
@@ -250,7 +168,7 @@ class SurplusScriptTest {
   void lostPartitionsOfAnotherNamespaceDoNotMatter() throws Exception {
     leave();
 
-    for (Node node : nodes) {
+    for (ScriptedNode node : nodes) {
       String fields = node.respond("statistics");
       node.values.put("namespace/test", fields);
       node.values.put(
@@ -848,7 +766,7 @@ class SurplusScriptTest {
     builder.environment().put(SurplusScript.VARIABLE, script);
     builder
         .environment()
-        .put(MigrationAgent.PORT_VARIABLE, String.valueOf(nodes.getFirst().socket.getLocalPort()));
+        .put(MigrationAgent.PORT_VARIABLE, String.valueOf(nodes.getFirst().port()));
     return builder.start();
   }
 
