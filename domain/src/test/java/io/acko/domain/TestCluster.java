@@ -164,6 +164,11 @@ public final class TestCluster {
       return server(ServerContainerState.RUNNING);
     }
 
+    /** The server has restarted, and responds to nothing until it has been in a cluster. */
+    public Pod waitingSilently() {
+      return restartContainer().timingOut().server(ServerContainerState.RUNNING);
+    }
+
     public Pod down(String why) {
       return failing(PodProblem.ofPod(why, "")).server(ServerContainerState.ENDED);
     }
@@ -355,6 +360,7 @@ public final class TestCluster {
                   changedIn,
                   reportedMissingData,
                   /* hasSurplusScript= */ !templateHash.isEmpty(),
+                  /* awaitsResponse= */ !templateHash.isEmpty(),
                   runs - (reportedMissingData ? 2 : 1)))
           .readiness(
               new ObservedPod.Readiness(

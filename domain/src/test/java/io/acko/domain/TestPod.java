@@ -82,6 +82,7 @@ public final class TestPod {
                 Optional.empty(),
                 /* reportedMissingData= */ false,
                 /* hasSurplusScript= */ true,
+                /* awaitsResponse= */ true,
                 /* restarts= */ 0),
             new Readiness(true, Optional.empty(), false, false, false, false),
             Optional.empty(),
@@ -190,6 +191,7 @@ public final class TestPod {
             containers.appliedSettings(),
             containers.reportedMissingData(),
             containers.hasSurplusScript(),
+            containers.awaitsResponse(),
             containers.restarts());
     readiness =
         new Readiness(

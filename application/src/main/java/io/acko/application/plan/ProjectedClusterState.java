@@ -103,6 +103,7 @@ public final class ProjectedClusterState {
             /* appliedSettings= */ Optional.empty(),
             /* reportedMissingData= */ false,
             /* hasSurplusScript= */ true,
+            /* awaitsResponse= */ true,
             /* restarts= */ 0);
     return new ObservedPod(
         name,

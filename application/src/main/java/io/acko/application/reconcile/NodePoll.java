@@ -74,6 +74,7 @@ public final class NodePoll {
                         .map(AerospikeNodeInfo::membership)
                         .map(one -> List.of(one.key().known(), one.integrity().known())))
             .toList(),
+        observed.aerospike().service().waitingSince().keySet(),
         // Running out of free blocks is compared separately. The status does not show it if writes
         // have already stopped for another cause (ADR 0073).
         observed.aerospike().nodes().values().stream()

@@ -221,6 +221,13 @@ public enum PersistedKey {
       Writer.OPERATOR,
       "The hash of the applied manifest. It lets the operator notice that a field has been "
           + "removed from the manifest."),
+  CONFIG_MAP_REFRESH(
+      Kind.ANNOTATION,
+      "acko.io/config-map-refresh",
+      "a pod",
+      Writer.OPERATOR,
+      "Changes so that the kubelet updates the ConfigMap's files at once, in a pod whose server "
+          + "waits for a cluster. The value has no meaning."),
   MIGRATION_HOLD(
       Kind.ANNOTATION,
       "acko.io/migration-hold",
@@ -717,7 +724,15 @@ public enum PersistedKey {
       "/etc/aerospike/awaiting-copies",
       "a pod",
       Writer.SERVER_CONTAINER,
-      "Shows the startup probe that the pod waits for the other servers to copy its records."),
+      "Shows the startup probe that the pod waits for other servers, or for them to copy its "
+          + "records."),
+  UNANSWERED(
+      Kind.POD_FILE,
+      "/etc/aerospike/unanswered",
+      "a pod",
+      Writer.SERVER_CONTAINER,
+      "Shows the probes that the present server has not responded to any request yet, so that its "
+          + "silence is no hang."),
   MISSED_WRITES(
       Kind.POD_FILE,
       "/etc/aerospike/missed-writes",

@@ -27,6 +27,7 @@ final class InitContainerScript {
                   Map.entry("HAVE_DATA_KEY", StartupFiles.MEMBERS_HAVE_DATA),
                   Map.entry("MINIMUM_KEY", StartupFiles.MIN_CLUSTER_SIZE),
                   Map.entry("LOST_PODS_KEY", StartupFiles.LOST_PODS),
+                  Map.entry("WAITING_FILE", SurplusScript.WAITING_FILE),
                   Map.entry("HASH_KEY", ConfigHash.KEY),
                   Map.entry("EARLIER_KEY", StartupFiles.EARLIER_CONFIGURATIONS),
                   Map.entry("EARLIER_FILE_PREFIX", StartupFiles.earlierConfiguration("")),

@@ -85,6 +85,7 @@ public final class MigrationAgent {
                   Map.entry("SERVICE_PORT_VARIABLE", PORT_VARIABLE),
                   Map.entry("ADMIN_PORT_VARIABLE", AdminPort.VARIABLE),
                   Map.entry("STATE_FILE", STATE_FILE),
+                  Map.entry("UNANSWERED_FILE", ServerProbes.UNANSWERED_FILE),
                   Map.entry("SCRIPT_VARIABLE", VARIABLE),
                   Map.entry("SURPLUS_VARIABLE", SurplusScript.VARIABLE),
                   Map.entry("ANNOTATION_FILE", DIRECTORY + "/" + FILE),

@@ -5,6 +5,7 @@ import static io.acko.domain.manifest.ManifestFragments.probe;
 
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.observation.WaitingServers;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.PodSettings.Probes;
 import java.time.Duration;
@@ -27,13 +28,20 @@ public final class ServerProbes {
    */
   public static final String JOINED_FILE = PersistedKey.JOINED.key();
 
+  /**
+   * The file that exists from the start of the container until its server has responded once. No
+   * probe ends one of the {@link WaitingServers} during that time.
+   */
+  public static final String UNANSWERED_FILE = PersistedKey.UNANSWERED.key();
+
   private static final String SEEDS_FILE = "/configmap/" + PersistedKey.AEROSPIKE_CONF.key();
 
   /**
    * The liveness check, which fails only if the server is hung. A server is hung if it does not
    * answer a request although all its threads are idle. A thread is not idle while it runs, waits
    * for a CPU (state R) or waits for a disk (state D). An overloaded server passes, because
-   * overload reaches all pods at once and a restart does not cure it.
+   * overload reaches all pods at once and a restart does not cure it. So does a server that has
+   * never responded: see {@link #UNANSWERED_FILE}.
    *
    * <p>The request is an empty security message, which a service thread answers itself. An info
    * request could wait in the info queue while clients are served. Closing the connection, as the
@@ -117,7 +125,8 @@ public final class ServerProbes {
                 JOINED_FILE,
                 SEEDS_FILE,
                 names.podAddress(""),
-                String.valueOf(Math.min(MAX_JOIN_WAIT.toSeconds(), allowed / 2))));
+                String.valueOf(Math.min(MAX_JOIN_WAIT.toSeconds(), allowed / 2)),
+                UNANSWERED_FILE));
     if (tuning.startup().has("failureThreshold")) {
       arguments.add(SurplusScript.WAITING_FILE);
     }
@@ -131,7 +140,18 @@ public final class ServerProbes {
     return run(
         "liveness",
         port,
-        probe(60, LIVENESS_TIMEOUT_SECONDS, 3).build().overlaidBy(tuning.liveness()));
+        probe(60, LIVENESS_TIMEOUT_SECONDS, 3).build().overlaidBy(tuning.liveness()),
+        UNANSWERED_FILE);
+  }
+
+  /** Returns whether a server container has probes that know the {@link #UNANSWERED_FILE}. */
+  public static boolean sparesWaitingServer(JsonObject container) {
+    return container
+        .map("livenessProbe")
+        .map("exec")
+        .list("command")
+        .texts()
+        .contains(UNANSWERED_FILE);
   }
 
   /**

@@ -8,6 +8,7 @@ import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.StartFailures;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.observation.WaitingServers;
 import io.acko.domain.state.topology.SurplusRecords;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,8 @@ import java.util.Map;
  * updates the configuration file. It then locks the data files, runs the server and the {@link
  * MigrationAgent}, and writes the cause of a server failure to the termination message. {@link
  * PodProblem} parses that message.
+ *
+ * <p>The script also starts one of the {@link WaitingServers} again if its settings are outdated.
  */
 final class ServerStartScript {
   /**
@@ -25,6 +28,16 @@ final class ServerStartScript {
    * file, so that no further volume name and mount path are taken from the user.
    */
   static final String SETTINGS_FILE = "applied-settings";
+
+  private static final String AWAIT_RESPONSE_FUNCTIONS =
+      ShellScript.load(ServerStartScript.class, "await-response.sh")
+          .render(
+              Map.of(
+                  "SERVICE_PORT_VARIABLE", MigrationAgent.PORT_VARIABLE,
+                  "WAITING_FILE", SurplusScript.WAITING_FILE,
+                  "RESPONSE_SECONDS", WaitingServers.RESPONSE_TIMEOUT.toSeconds(),
+                  "OUTDATED_ROUNDS", WaitingServers.OUTDATED_ROUNDS))
+          .stripTrailing();
 
   // The kubelet rewrites "$$" and "$(NAME)" in a command, so the script must contain neither.
   private static final String TEXT =
@@ -50,6 +63,8 @@ final class ServerStartScript {
                   Map.entry("CONFLICT_POLICY", ConflictResolution.SETTING),
                   Map.entry("BY_TIME", ConflictResolution.BY_TIME),
                   Map.entry("JOINED_FILE", ServerProbes.JOINED_FILE),
+                  Map.entry("UNANSWERED_FILE", ServerProbes.UNANSWERED_FILE),
+                  Map.entry("AWAIT_RESPONSE_FUNCTIONS", AWAIT_RESPONSE_FUNCTIONS),
                   Map.entry("MINIMUM_KEY", StartupFiles.MIN_CLUSTER_SIZE),
                   Map.entry("LAST_MINIMUM_FILE", PersistedKey.LAST_MINIMUM.key()),
                   Map.entry("MEMBERS_KEY", StartupFiles.MEMBERS),

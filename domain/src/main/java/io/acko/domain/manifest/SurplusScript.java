@@ -34,7 +34,7 @@ public final class SurplusScript {
    */
   private static final int MAX_SHORTFALLS = 3;
 
-  /** Exists while the pod waits for the proof. */
+  /** Exists while the pod waits for the proof, or for other servers. */
   static final String WAITING_FILE = PersistedKey.AWAITING_COPIES.key();
 
   /** Lists the Aerospike namespaces that start empty. */

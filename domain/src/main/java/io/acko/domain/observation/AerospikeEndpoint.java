@@ -1,6 +1,7 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.api.Provisional;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -19,6 +20,18 @@ public record AerospikeEndpoint(String pod, String host, int port, Optional<Inte
 
   /** The reason of an unknown reading if no server listens, as during a cold start. */
   public static final String CONNECTION_REFUSED = "connection refused";
+
+  private static final String TIMEOUT = "no response within ";
+
+  /** Returns the reason of an unknown reading if connecting or the response took too long. */
+  public static String timeout(Duration limit) {
+    return TIMEOUT + limit.toMillis() + " ms";
+  }
+
+  /** Returns whether the reason of an unknown reading is a {@link #timeout}. */
+  static boolean isTimeout(String reason) {
+    return reason.startsWith(TIMEOUT);
+  }
 
   /** Creates an endpoint without an admin port. */
   public AerospikeEndpoint(String pod, String host, int port) {

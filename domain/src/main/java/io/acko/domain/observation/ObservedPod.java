@@ -130,6 +130,8 @@ public record ObservedPod(
    *     PodProblem#DATA_MISSING}. This stays true after the next run has received the records
    * @param hasSurplusScript whether the server container can start empty, and marks the writes that
    *     its server has missed. A pod from the Go operator or from 0.1.0 does neither
+   * @param awaitsResponse whether the container's probes and start script handle one of the {@link
+   *     WaitingServers}. That is not so in a pod from 0.2.0 or earlier
    * @param restarts how often the kubelet has restarted the server container in this pod. A last
    *     end that only reported missing data does not count
    */
@@ -140,6 +142,7 @@ public record ObservedPod(
       Optional<AppliedSettings> appliedSettings,
       boolean reportedMissingData,
       boolean hasSurplusScript,
+      boolean awaitsResponse,
       int restarts) {}
 
   /**
@@ -335,6 +338,7 @@ public record ObservedPod(
             containers.appliedSettings(),
             containers.reportedMissingData(),
             containers.hasSurplusScript(),
+            containers.awaitsResponse(),
             containers.restarts());
     return new ObservedPod(
         name,

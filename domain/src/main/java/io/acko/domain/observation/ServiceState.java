@@ -28,6 +28,7 @@ import java.util.TreeMap;
  * @param steadySince since when all pods have been ready and have formed the same stable cluster;
  *     empty if they do not
  * @param formingSince since when each pod has been trying to form a cluster with the others
+ * @param waitingSince since when each pod has had one of the {@link WaitingServers}
  * @param at when the nodes had answered
  */
 public record ServiceState(
@@ -36,6 +37,7 @@ public record ServiceState(
     Optional<Instant> steadySince,
     RecentInserts inserts,
     SortedMap<String, Instant> formingSince,
+    SortedMap<String, Instant> waitingSince,
     Instant at) {
   /** The state before the first reading. */
   public static final ServiceState NONE =
@@ -44,7 +46,8 @@ public record ServiceState(
           Collections.emptySortedMap(),
           /* steadySince= */ Optional.empty(),
           RecentInserts.NONE,
-          Collections.emptySortedMap(),
+          /* formingSince= */ Collections.emptySortedMap(),
+          /* waitingSince= */ Collections.emptySortedMap(),
           Instant.EPOCH);
 
   /**
@@ -63,6 +66,7 @@ public record ServiceState(
     faults = List.copyOf(faults);
     readings = ImmutableSortedMap.copyOf(readings);
     formingSince = ImmutableSortedMap.copyOf(formingSince);
+    waitingSince = ImmutableSortedMap.copyOf(waitingSince);
   }
 
   /**
@@ -93,7 +97,8 @@ public record ServiceState(
     }
     // The record counts are inexact while nodes come and go.
     RecentInserts added = steady.isPresent() ? inserts.after(read.values(), now) : inserts;
-    return new ServiceState(found, read, steady, added, forming(observed, now), now);
+    return new ServiceState(
+        found, read, steady, added, forming(observed, now), waiting(observed, now), now);
   }
 
   private Optional<Instant> steadySinceAfter(ObservedCluster observed, Instant now) {
@@ -150,6 +155,15 @@ public record ServiceState(
             since.put(pod, sameAttempt ? formingSince.getOrDefault(pod, now) : now);
           }
         });
+    return since;
+  }
+
+  private SortedMap<String, Instant> waiting(ObservedCluster observed, Instant now) {
+    SortedMap<String, Instant> since = new TreeMap<>();
+    observed.pods().stream()
+        .map(ObservedPod::name)
+        .filter(pod -> WaitingServers.isWaiting(observed, pod))
+        .forEach(pod -> since.put(pod, waitingSince.getOrDefault(pod, now)));
     return since;
   }
 

@@ -208,11 +208,14 @@ final class ReconcilePipeline {
 
   /**
    * Writes min-cluster-size to the ConfigMaps. That is unnecessary if an earlier policy writes a
-   * whole ConfigMap.
+   * whole ConfigMap. In both cases, the pods whose servers wait for the value get it at once.
    */
   private static void publishMinimum(PlanBuilder plan) {
     if (!plan.removesPod() && !plan.writesConfigMap()) {
       plan.addProtective(MinClusterSizePolicy::configMaps);
+    }
+    if (!plan.removesPod() && plan.writesConfigMap()) {
+      plan.addProtective(MinClusterSizePolicy::refreshWaitingPods, CONFIG_MAP);
     }
   }
 

@@ -248,11 +248,23 @@ final class RequeueCalculator {
     boolean isAboutToJoin =
         observed.pods().stream()
             .filter(pod -> isNewTo(history, pod.name()))
-            .flatMap(pod -> observed.node(pod.name()).known().stream())
-            .filter(node -> node.membership().member().is(false))
-            .anyMatch(
-                node -> node.host().uptime().map(up -> up.compareTo(MAX_JOIN_TIME) < 0).is(true));
+            .flatMap(pod -> timeWithoutCluster(observed, pod.name(), now).stream())
+            .anyMatch(time -> time.compareTo(MAX_JOIN_TIME) < 0);
     return isAboutToJoin ? Requeue.at(now.plus(JOIN_POLL_INTERVAL)) : Requeue.ON_CHANGE;
+  }
+
+  /** Returns for how long a server that is in no cluster has run, or has silently waited. */
+  private static Optional<Duration> timeWithoutCluster(
+      ObservedCluster observed, String pod, Instant now) {
+    return observed
+        .node(pod)
+        .known()
+        .filter(node -> node.membership().member().is(false))
+        .flatMap(node -> node.host().uptime().known())
+        .or(
+            () ->
+                Optional.ofNullable(observed.aerospike().service().waitingSince().get(pod))
+                    .map(since -> Duration.between(since, now)));
   }
 
   /** A pod is also new if the cluster has recovered without it. */

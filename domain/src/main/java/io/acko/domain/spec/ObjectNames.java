@@ -154,6 +154,9 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
    */
   public static final String MIGRATION_HOLD = PersistedKey.MIGRATION_HOLD.key();
 
+  /** Pod annotation: changes so that the kubelet updates the ConfigMap's files at once. */
+  public static final String CONFIG_MAP_REFRESH = PersistedKey.CONFIG_MAP_REFRESH.key();
+
   /**
    * The volume that exposes {@link #MIGRATION_HOLD} and {@link #APPLIED_SETTINGS}. Only pods with
    * the migration agent have this volume.

@@ -1023,6 +1023,11 @@ public enum Reason implements ApiEnum {
       Category.REVISION,
       "in a cluster from the Go operator, older pods start without the operator's min-cluster-size or conflict-resolution-policy after a crash",
       "make room for a restart, and run acko restart with the name of the cluster"),
+  PROBES_END_WAITING_SERVER(
+      "ProbesEndWaitingServer",
+      Category.REVISION,
+      "older pods run server 8.2 or later, which is silent while it waits for other servers; their probes take that for a hang, and end the server",
+      "make room for a restart, and run acko restart with the name of the cluster"),
   OPERATOR_UPGRADED(
       "OperatorUpgraded",
       Category.REVISION,

@@ -41,6 +41,12 @@ done
 # which then only waits: "emptied" if the pod lacks a data file, "interrupted" if its last server
 # was killed before it was filled, and otherwise "outdated".
 mode=${1:-}
+pause() {
+  # The file keeps a startup probe with a time limit from ending the container.
+  if [ -n "$mode" ]; then true > __WAITING_FILE__ || true; fi
+  sleep 2
+  SECONDS=0
+}
 reaches_cluster() {
   local members member is_listed='' others=()
   members=$(cat /configmap/__MEMBERS_KEY__ 2>/dev/null) || return 0
@@ -71,8 +77,7 @@ reaches_cluster() {
 until reaches_cluster; do
   echo "aerospike-init: $reached of $required required members answer on their heartbeat port;" \
     "see the status of the AerospikeCluster, and check DNS and the network policies"
-  sleep 2
-  SECONDS=0
+  pause
 done
 
 # Without a minimum above 1, a server that finds no other server forms a cluster of its own. So it
@@ -123,8 +128,7 @@ may_start() {
 until may_start; do
   echo "aerospike-init: no other server answers on its heartbeat port, and $obstacle;" \
     "check DNS and the network policies"
-  sleep 2
-  SECONDS=0
+  pause
 done
 if [ -n "$mode" ]; then exit 0; fi
 

@@ -100,6 +100,7 @@ read_timeout=2
 case $0 in
   await-fill) await_fill "$1"; exit ;;
   leave)
+    [[ ! -e __UNANSWERED_FILE__ ]] || exit 0
     # The cluster may have become stable less than a second ago.
     # shellcheck disable=SC2016 # the inner shell expands the variable
     timeout __HOOK_SECONDS__ bash -c 'eval "$__SURPLUS_VARIABLE__"' record &

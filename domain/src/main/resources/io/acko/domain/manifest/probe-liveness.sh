@@ -1,5 +1,6 @@
 if [[ $0 == liveness ]]; then
   trap 'exit 0' EXIT
+  [[ -e ${3:-} ]] && exit
   # shellcheck disable=SC2016 # the inner shell expands its argument
   exec 4< <(exec 2>/dev/null
     timeout $((($2 + 1) / 2)) bash -c 'exec 3<>"/dev/tcp/127.0.0.1/$0" || exit

@@ -7,8 +7,9 @@ require() {
   echo "no response to $1"
   exit "$status"
 }
-# The wait for copies takes as long as the migrations, and must not use up the user's time limit.
-[[ $0 == startup && -e ${7:-} ]] && exit 0
+# A wait for other servers or for their copies must not use up the user's time limit.
+[[ $0 == startup && -e ${8:-} ]] && exit 0
+[[ $0 == startup && -e ${7:-} ]] && fail "the server loads its records, or waits for other servers"
 exec 3<>"/dev/tcp/127.0.0.1/$port" || exit 1
 gate=/readiness-gate/state
 gate_closed() { [[ -e $gate && $(<$gate) == closed ]]; }

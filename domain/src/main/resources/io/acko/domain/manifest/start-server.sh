@@ -4,6 +4,9 @@ ulimit -Sn 1048576 2>/dev/null || ulimit -Sn hard
 ulimit -Sc 0
 # The readiness probe waits for the first migration of each server process.
 rm -f __JOINED_FILE__
+# Until the server has responded once, no probe may take its silence for a hang.
+true > __UNANSWERED_FILE__
+server_command=("$@")
 # Outlives a restart of the container, but not the pod.
 started=/etc/aerospike/started
 
@@ -107,9 +110,11 @@ take_applied_settings 2>/dev/null < __APPLIED_SETTINGS_FILE__
 
 # Two settings come from the ConfigMap, because they also change while a pod is down. An outdated
 # replication factor would stall the cluster, and min-cluster-size follows the members.
+# Sets $factors and $minimum.
+declare -A factors
 take_cluster_settings() {
-  local key value section last minimum='' current='' required='' members=()
-  local -A factors=()
+  local key value section last current='' required='' members=()
+  factors=() minimum=''
   while read -r key value _; do
     case $key in
       namespace) section=namespace/$value; factors[$section]=2 ;;
@@ -127,7 +132,7 @@ take_cluster_settings() {
     if ! is_member; then
       # A server that lacks the current records counts itself, so it needs one node more.
       if [[ $required == "$current" ]]; then ((minimum += 1)); fi
-    elif [ -e "$unfilled" ]; then
+    elif [[ $starts_unfilled ]]; then
       # So does a member that has started empty, unless no other member could take its place.
       mapfile -t members < /configmap/__MEMBERS_KEY__
       if [[ $required == [1-9] ]] && ((required < ${#members[@]})); then ((raised = ++minimum)); fi
@@ -138,7 +143,8 @@ take_cluster_settings() {
   fi
   replace service min-cluster-size "$minimum"
 }
-raised=
+raised='' starts_unfilled=''
+if [ -e "$unfilled" ]; then starts_unfilled=1; fi
 take_cluster_settings 2>/dev/null < /configmap/aerospike.conf
 # A server without surplus records makes up the minimum. If it is killed before it is filled, the
 # next one must not: it lacks the records that had just arrived, and their senders have dropped them.
@@ -265,11 +271,14 @@ exec 3> >(
 )
 reporter=$!
 
-server=
+__AWAIT_RESPONSE_FUNCTIONS__
+
+server='' is_stopping='' starts_again=''
 # shellcheck disable=SC2329 # the trap calls it
 stop() {
   [ -n "$server" ] || exit 143
-  timeout 2 bash -c 'eval "$__SURPLUS_VARIABLE__"' last-check 2>/dev/null
+  is_stopping=1
+  [ -e __UNANSWERED_FILE__ ] || timeout 2 bash -c 'eval "$__SURPLUS_VARIABLE__"' last-check 2>/dev/null
   kill -TERM "$server"
 }
 trap stop TERM INT
@@ -279,24 +288,45 @@ trap 'kill -HUP "$server"' HUP
 server=$!
 exec 3>&-
 rm -f "__AGENT_STATE_FILE__"
-(
-  trap 'kill $!; exit' TERM
-  until bash -c 'eval "$__AGENT_VARIABLE__"' agent & wait $!; do sleep 1; done
-) 2>/dev/null &
-helpers=("$!")
-bash -c 'eval "$__SURPLUS_VARIABLE__"' watch 2>/dev/null &
-helpers+=("$!")
-if [ -e "$unfilled" ]; then
-  bash -c 'eval "$__AGENT_VARIABLE__"' await-fill "$raised" 2>/dev/null &
+helpers=()
+start_helpers() {
+  (
+    trap 'kill $!; exit' TERM
+    until bash -c 'eval "$__AGENT_VARIABLE__"' agent & wait $!; do sleep 1; done
+  ) &
   helpers+=("$!")
+  bash -c 'eval "$__SURPLUS_VARIABLE__"' watch &
+  helpers+=("$!")
+  if [ -e "$unfilled" ]; then
+    bash -c 'eval "$__AGENT_VARIABLE__"' await-fill "$raised" &
+    helpers+=("$!")
+  fi
+} 2>/dev/null
+# await_end PID: returns its exit code. A trapped signal interrupts wait.
+await_end() {
+  while kill -0 "$1"; do wait "$1"; done
+  wait "$1"
+} 2>/dev/null
+await_response &
+await_end $!
+if (($? == 3)); then
+  echo "aerospike-start: the server waits for a cluster with an outdated min-cluster-size or" \
+    "replication factor, so it starts again"
+  starts_again=1
+  kill -TERM "$server"
+elif kill -0 "$server" 2>/dev/null; then
+  rm -f __UNANSWERED_FILE__ __WAITING_FILE__
+  start_helpers
 fi
-# A trapped signal interrupts wait.
-while kill -0 "$server"; do wait "$server"; done 2>/dev/null
-wait "$server" 2>/dev/null
+await_end "$server"
 code=$?
 kill "${helpers[@]}" 2>/dev/null
 # An orderly shutdown has flushed every record that had arrived.
 if [[ $code == 0 && -e $marker ]]; then true > "$marker"; fi
 if [[ $code == 0 && $marked_for_crash ]]; then rm -f -- "$marker" "$unfilled"; fi
 wait "$reporter"
+# The container goes on, because the kubelet would delay its restart, and report a failure.
+if [[ $starts_again && ! $is_stopping ]]; then
+  exec bash -c "$BASH_EXECUTION_STRING" "$0" "${server_command[@]}"
+fi
 exit "$code"

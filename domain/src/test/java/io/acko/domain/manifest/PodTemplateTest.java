@@ -104,7 +104,8 @@ class PodTemplateTest {
 
     assertThat(probe.without("exec"))
         .isEqualTo(Doc.of("{periodSeconds: 60, timeoutSeconds: 20, failureThreshold: 3}"));
-    assertThat(probe.map("exec").list("command").texts()).endsWith("19");
+    assertThat(probe.map("exec").list("command").texts())
+        .endsWith("19", ServerProbes.UNANSWERED_FILE);
   }
 
   @Test

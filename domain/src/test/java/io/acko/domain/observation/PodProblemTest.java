@@ -148,6 +148,7 @@ class PodProblemTest {
                     Optional.empty(),
                     /* reportedMissingData= */ false,
                     /* hasSurplusScript= */ true,
+                    /* awaitsResponse= */ true,
                     /* restarts= */ 0))
             .build();
 

@@ -5,6 +5,7 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.WaitingServers;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.state.topology.HibernationProgress;
@@ -73,7 +74,8 @@ public record MinClusterSize(int size, Optional<RequiredMembers> required) {
     MinClusterSize minimum = outsideHibernation(context);
     List<String> remaining =
         context.topology().pods().stream()
-            .filter(pod -> !pods.contains(pod) && context.node(pod).known().isPresent())
+            .filter(pod -> !pods.contains(pod))
+            .filter(pod -> WaitingServers.respondsOrWaits(context.observed(), pod))
             .toList();
     boolean stops =
         minimum
@@ -156,7 +158,8 @@ public record MinClusterSize(int size, Optional<RequiredMembers> required) {
    * Returns the value to send to each running server whose {@code min-cluster-size} is wrong, by
    * pod name. A member refuses a value above the size of its cluster (server 8.1.2), so it gets
    * that value later. Until then it needs all members but one, which protects the records that this
-   * cluster has spread over them.
+   * cluster has spread over them. One of the {@link WaitingServers} takes a lower value from the
+   * ConfigMap instead.
    */
   public SortedMap<String, Integer> corrections(ObservedCluster observed) {
     SortedMap<String, Integer> corrections = new TreeMap<>();

@@ -4,7 +4,9 @@ import io.acko.domain.disruption.records.FormedCluster;
 import io.acko.domain.disruption.records.NamespaceRecords;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.observation.WaitingServers;
 import io.acko.domain.placement.Placements;
 import io.acko.domain.placement.Quorum;
 import io.acko.domain.spec.ObjectKind;
@@ -66,14 +68,30 @@ public record RequiredMembers(List<String> pods, int count) {
    * connected to no other, but it counts.
    */
   private static List<String> available(ObservedCluster observed, List<String> pods) {
-    List<String> responding = responding(observed, pods);
-    return responding.stream()
-        .filter(pod -> responding.size() == 1 || isConnected(observed, pod))
+    List<String> loaded = loaded(observed, pods);
+    return loaded.stream()
+        .filter(
+            pod ->
+                loaded.size() == 1 || isConnected(observed, pod) || mayBeConnected(observed, pod))
         .toList();
   }
 
-  private static List<String> responding(ObservedCluster observed, List<String> pods) {
-    return pods.stream().filter(pod -> observed.node(pod).known().isPresent()).toList();
+  /**
+   * One of the {@link WaitingServers} does not report its connections. It is known to be cut off
+   * only if there are servers that respond, and none of them has a connection.
+   */
+  private static boolean mayBeConnected(ObservedCluster observed, String pod) {
+    List<String> others =
+        observed.pods().stream()
+            .map(ObservedPod::name)
+            .filter(name -> observed.node(name).known().isPresent())
+            .toList();
+    return WaitingServers.isWaiting(observed, pod)
+        && (others.isEmpty() || others.stream().anyMatch(name -> isConnected(observed, name)));
+  }
+
+  private static List<String> loaded(ObservedCluster observed, List<String> pods) {
+    return pods.stream().filter(pod -> WaitingServers.respondsOrWaits(observed, pod)).toList();
   }
 
   /**
@@ -152,7 +170,7 @@ public record RequiredMembers(List<String> pods, int count) {
     boolean hasUnseenMembers =
         !FormedCluster.allOf(observed).stream().allMatch(FormedCluster::isFullyObserved);
     return pods.stream()
-        .filter(name -> observed.node(name).known().isEmpty())
+        .filter(name -> !WaitingServers.respondsOrWaits(observed, name))
         .filter(
             name ->
                 !hasUnseenMembers
@@ -193,7 +211,7 @@ public record RequiredMembers(List<String> pods, int count) {
         !context.nodes().isEmpty() && FormedCluster.allOf(observed).isEmpty() && !areAmong(running);
     // If one of the last two servers is cut off, both look alike. One of them can still connect.
     Stream<String> mayConnect =
-        running.isEmpty() ? responding(observed, others).stream().limit(1) : running.stream();
+        running.isEmpty() ? loaded(observed, others).stream().limit(1) : running.stream();
     boolean wouldEndOutage = areAmong(Stream.concat(mayConnect, removed.stream()).toList());
     boolean isReverted = observed.names().pods(context.spec()).containsAll(removed);
     return !areAmong(others) || (isOutage && (wouldEndOutage || isReverted));

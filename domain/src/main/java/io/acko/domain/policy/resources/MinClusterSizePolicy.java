@@ -7,9 +7,11 @@ import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.CopiedRack;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.observation.WaitingServers;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.state.topology.RackStatefulSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,6 +77,21 @@ public final class MinClusterSizePolicy {
           .ifPresent(steps::add);
     }
     return PolicyResult.of(steps);
+  }
+
+  /**
+   * Lets the {@link WaitingServers} see a ConfigMap that this reconcile writes. The kubelet updates
+   * a pod's files only about once a minute, unless the pod has changed.
+   */
+  public static PolicyResult refreshWaitingPods(ReconcileContext context) {
+    return PolicyResult.of(
+        context.observed().pods().stream()
+            .filter(pod -> WaitingServers.isWaiting(context.observed(), pod.name()))
+            .<WriteStep>map(
+                pod ->
+                    WriteStep.Annotate.of(
+                        pod, ObjectNames.CONFIG_MAP_REFRESH, pod.version().text()))
+            .toList());
   }
 
   /** No script reads the entries until this operator has written the whole ConfigMap. */

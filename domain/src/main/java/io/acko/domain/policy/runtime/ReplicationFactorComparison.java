@@ -10,6 +10,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.WaitingServers;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
@@ -141,9 +142,23 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
   private boolean mayRunUnknownServer(ObservedPod pod) {
     String name = pod.name();
     if (running(name).known().isEmpty()) {
-      return !OversizedStorage.now(observed()).includes(name);
+      return !OversizedStorage.now(observed()).includes(name) && !isSilentOrphan(name);
     }
     return pod.terminating() || !isOrphan(name);
+  }
+
+  /**
+   * Returns whether one of the {@link WaitingServers} seems to stall the members, as an orphan
+   * does. It cannot report its factor, and its pod starts it again once the ConfigMap has another
+   * one.
+   */
+  private boolean isSilentOrphan(String pod) {
+    List<AerospikeEndpoint> members = observed().servers();
+    return WaitingServers.isWaiting(observed(), pod)
+        && !members.isEmpty()
+        && members.stream()
+            .map(member -> observed().node(member.pod()))
+            .allMatch(node -> node.flatMap(one -> one.migrations().allowed()).is(false));
   }
 
   /**

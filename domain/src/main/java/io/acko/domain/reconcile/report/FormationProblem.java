@@ -2,8 +2,11 @@ package io.acko.domain.reconcile.report;
 
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.disruption.facts.StalledMigrations;
+import io.acko.domain.disruption.records.FormedCluster;
 import io.acko.domain.failure.Advice;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ServiceState;
+import io.acko.domain.observation.WaitingServers;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.Problem;
@@ -13,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -37,7 +41,7 @@ final class FormationProblem {
    * @param split the pods that are already reported as split from the cluster
    */
   static Optional<Problem> of(StatusInput input, List<String> split) {
-    SortedMap<String, Instant> since = input.observed().aerospike().service().formingSince();
+    SortedMap<String, Instant> since = formingSince(input.observed());
     // A restarted operator has lost the times, and continues the report in the status.
     List<String> reported =
         input.before().problem(Reason.CLUSTER_NOT_FORMING).map(Problem::subjects).orElse(List.of());
@@ -60,6 +64,21 @@ final class FormationProblem {
     return Optional.of(explain(input.observed(), String.join(", ", late)));
   }
 
+  /**
+   * Includes the {@link WaitingServers} that have had time to join, if there is a cluster to join.
+   * Otherwise they wait for their minimum, which has its own report.
+   */
+  private static SortedMap<String, Instant> formingSince(ObservedCluster observed) {
+    ServiceState service = observed.aerospike().service();
+    SortedMap<String, Instant> all = new TreeMap<>(service.formingSince());
+    if (!FormedCluster.allOf(observed).isEmpty() || StalledMigrations.isStalled(observed)) {
+      service
+          .waitingSince()
+          .forEach((pod, since) -> all.put(pod, since.plus(ServiceState.TIME_TO_JOIN)));
+    }
+    return all;
+  }
+
   private static boolean hasJustReplacedPod(StatusInput input) {
     return input.operatorState().journal().started().stream()
         .filter(entry -> entry.type() instanceof DisruptionType.Repair)
@@ -68,7 +87,7 @@ final class FormationProblem {
 
   /** Returns the times at which the servers that are now forming a cluster will be late. */
   static Stream<Instant> deadlines(StatusInput input) {
-    return input.observed().aerospike().service().formingSince().values().stream()
+    return formingSince(input.observed()).values().stream()
         .map(since -> since.plus(tolerance(input)));
   }
 

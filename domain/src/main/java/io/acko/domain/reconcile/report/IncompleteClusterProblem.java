@@ -12,12 +12,15 @@ import io.acko.domain.observation.ObservedMembership;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.ServiceState;
+import io.acko.domain.observation.WaitingServers;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * Explains why servers refuse clients, or pods do not start, because of the minimum cluster size.
@@ -48,8 +51,15 @@ record IncompleteClusterProblem(Problem problem, List<String> awaited) {
         minimum
             .required()
             .orElseGet(() -> new RequiredMembers(context.topology().pods(), minimum.size()));
+    SortedMap<String, Instant> waiting = observed.aerospike().service().waitingSince();
+    // A ready server that does not respond to the operator may still serve clients.
+    if (nodes.isEmpty() && !observed.servers().isEmpty()) {
+      return Optional.empty();
+    }
     if (required.arePresent(observed)) {
+      Instant latestStart = input.now().minus(ServiceState.TIME_TO_JOIN);
       return nodes.stream().allMatch(IncompleteClusterProblem::hasGivenUp)
+              && waiting.values().stream().allMatch(latestStart::isAfter)
           ? Optional.of(
               outage(
                   observed,
@@ -60,12 +70,10 @@ record IncompleteClusterProblem(Problem problem, List<String> awaited) {
           : Optional.empty();
     }
     List<String> emptied = required.withoutData(context);
-    if (!emptied.isEmpty() && (!nodes.isEmpty() || observed.servers().isEmpty())) {
+    if (!emptied.isEmpty()) {
       return Optional.of(missingData(observed, emptied, required));
     }
-    // A ready server that does not respond to the operator may still serve clients.
-    if (nodes.isEmpty()
-        && (!observed.servers().isEmpty() || heldBack(observed, required).isEmpty())) {
+    if (nodes.isEmpty() && waiting.isEmpty() && heldBack(observed, required).isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -127,7 +135,7 @@ record IncompleteClusterProblem(Problem problem, List<String> awaited) {
    */
   private static List<String> heldBack(ObservedCluster observed, RequiredMembers required) {
     return observed.pods().stream()
-        .filter(pod -> !pod.awaitsNode() && observed.node(pod.name()).known().isEmpty())
+        .filter(pod -> !pod.awaitsNode() && !WaitingServers.respondsOrWaits(observed, pod.name()))
         .filter(pod -> pod.server() == ServerContainerState.ABSENT || pod.isServerStarted())
         .map(ObservedPod::name)
         .filter(pod -> !required.pods().contains(pod))
@@ -165,6 +173,26 @@ record IncompleteClusterProblem(Problem problem, List<String> awaited) {
                     + String.join(", ", heldBack));
   }
 
+  /** Explains how a lower minimum reaches the {@link WaitingServers}; empty if there are none. */
+  private static String stepForWaitingServers(ObservedCluster observed) {
+    List<ObservedPod> waiting =
+        observed.pods().stream()
+            .filter(pod -> WaitingServers.isWaiting(observed, pod.name()))
+            .toList();
+    List<String> older =
+        waiting.stream()
+            .filter(pod -> !pod.containers().awaitsResponse())
+            .map(ObservedPod::name)
+            .toList();
+    if (!older.isEmpty()) {
+      return ", and then delete these older pods, whose servers accept no new value: "
+          + String.join(", ", older);
+    }
+    return waiting.isEmpty()
+        ? ""
+        : " (a server that does not respond then loads its records again)";
+  }
+
   private static IncompleteClusterProblem outage(
       ObservedCluster observed, String message, Advice cure, List<String> awaited) {
     ClusterKey key = observed.resource().key();
@@ -186,7 +214,8 @@ record IncompleteClusterProblem(Problem problem, List<String> awaited) {
                         + (isSetInRack
                             ? "remove min-cluster-size from spec.rackConfig.racks and "
                             : "")
-                        + "set min-cluster-size to 1",
+                        + "set min-cluster-size to 1"
+                        + stepForWaitingServers(observed),
                     "kubectl patch asc "
                         + key.name()
                         + " -n "

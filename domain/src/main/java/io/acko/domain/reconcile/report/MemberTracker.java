@@ -3,6 +3,7 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.WaitingServers;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.Member;
@@ -88,7 +89,7 @@ final class MemberTracker {
     Optional<ObservedPod> pod =
         running(name, member.pod())
             .filter(one -> one.isServerStarted() || one.server() == ServerContainerState.UNKNOWN);
-    if (pod.isEmpty() || member.state() == State.LEFT) {
+    if (pod.isEmpty() || member.state() == State.LEFT || WaitingServers.isWaiting(observed, name)) {
       return State.LEFT;
     }
     if (size(name).isEmpty()) {

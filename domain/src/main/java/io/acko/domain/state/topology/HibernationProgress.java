@@ -2,6 +2,7 @@ package io.acko.domain.state.topology;
 
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.WaitingServers;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.status.HibernationState;
 import io.acko.domain.status.OperationState;
@@ -76,14 +77,14 @@ public final class HibernationProgress {
 
   /**
    * Returns the {@link #missing} pods that keep the others from forming a cluster. While one pod is
-   * down, the other servers are not ready either. They respond, however, and only wait for that
-   * pod.
+   * down, the other servers are not ready either. They have loaded their records, however, and only
+   * wait for that pod.
    */
   public static List<String> awaited(ObservedCluster observed, HibernationState hibernation) {
     return missing(observed, hibernation).stream()
         .filter(
             pod ->
-                observed.node(pod).known().isEmpty()
+                !WaitingServers.respondsOrWaits(observed, pod)
                     || observed.pod(pod).filter(ObservedPod::isFailing).isPresent())
         .toList();
   }

@@ -5,6 +5,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.observation.WaitingServers;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
@@ -72,7 +73,7 @@ final class PeerWait {
           && observed.spec().pod().initContainers().isEmpty();
     }
     return pod.server() == ServerContainerState.RUNNING
-        && observed.node(pod.name()).known().isEmpty()
+        && !WaitingServers.respondsOrWaits(observed, pod.name())
         && RackTopology.of(observed).forPod(pod.name()).stream()
             .flatMap(RackStatefulSet::pvcTemplateNames)
             .findAny()

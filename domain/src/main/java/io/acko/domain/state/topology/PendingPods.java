@@ -18,6 +18,7 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartFailures;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.observation.UnwatchedResourceQuery;
+import io.acko.domain.observation.WaitingServers;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
@@ -265,12 +266,14 @@ public final class PendingPods {
         .isPresent();
   }
 
-  /** Returns why the previous run of a server ended, if the server responds now. */
+  /**
+   * Returns why the previous run of a server ended, if the present server has loaded its records.
+   */
   private static Optional<Reason> pastFailure(ObservedCluster observed, ObservedPod pod) {
     return pod.containers()
         .problem()
         .filter(found -> found.container().equals(ObjectNames.SERVER_CONTAINER))
-        .filter(_ -> pod.isServerStarted() && observed.node(pod.name()).known().isPresent())
+        .filter(_ -> pod.isServerStarted() && WaitingServers.respondsOrWaits(observed, pod.name()))
         .map(PodProblem::cause);
   }
 
@@ -438,11 +441,7 @@ public final class PendingPods {
               ? "waits for its access addresses"
               : "is initializing" + waitForMembers(pod);
       case ENDED -> "is restarting its server";
-      case RUNNING ->
-          SurplusRecords.mayAwaitCopies(observed, pod)
-              ? SurplusRecords.WAITING
-              : "is starting its server or loading data"
-                  + (observed.node(pod.name()).known().isEmpty() ? waitForMembers(pod) : "");
+      case RUNNING -> stepOfRunningContainer(pod);
       case JOINING -> "is joining the cluster or receiving data";
       case READY ->
           pod.waitsForGate()
@@ -450,6 +449,16 @@ public final class PendingPods {
               : "waits for a sidecar or a readiness gate";
       case UNKNOWN -> "is on the unreachable Kubernetes node " + node;
     };
+  }
+
+  private String stepOfRunningContainer(ObservedPod pod) {
+    if (WaitingServers.isWaiting(observed, pod.name())) {
+      return "does not respond, as a server of 8.2 or later does until it has joined a cluster";
+    }
+    return SurplusRecords.mayAwaitCopies(observed, pod)
+        ? SurplusRecords.WAITING
+        : "is starting its server or loading data"
+            + (observed.node(pod.name()).known().isEmpty() ? waitForMembers(pod) : "");
   }
 
   /**

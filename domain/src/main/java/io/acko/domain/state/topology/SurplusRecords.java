@@ -7,6 +7,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.observation.WaitingServers;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -74,7 +75,7 @@ public final class SurplusRecords {
             .flatMap(one -> observed.node(one.name()).known().stream())
             .toList();
     return pod.server() == ServerContainerState.RUNNING
-        && observed.node(pod.name()).known().isEmpty()
+        && !WaitingServers.respondsOrWaits(observed, pod.name())
         && others.size() == observed.pods().size() - 1
         && others.stream().allMatch(node -> node.membership().size().is(others.size()))
         && others.stream()

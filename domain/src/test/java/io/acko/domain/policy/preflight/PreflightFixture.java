@@ -105,6 +105,7 @@ final class PreflightFixture {
                         Optional.empty(),
                         /* reportedMissingData= */ false,
                         /* hasSurplusScript= */ true,
+                        /* awaitsResponse= */ true,
                         /* restarts= */ 0))
                 .build());
     return this;

@@ -95,6 +95,7 @@ class PendingPodsStatusTest {
                     Optional.empty(),
                     /* reportedMissingData= */ false,
                     /* hasSurplusScript= */ true,
+                    /* awaitsResponse= */ true,
                     /* restarts= */ 0))
             .build();
     String message = "failed to setup network for sandbox \"" + "ab".repeat(32) + "\": no IP left";

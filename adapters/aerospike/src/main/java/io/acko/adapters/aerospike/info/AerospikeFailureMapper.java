@@ -22,8 +22,7 @@ final class AerospikeFailureMapper {
     return switch (innermost(thrown)) {
       case ConnectionClosedException _ -> AerospikeEndpoint.CONNECTION_CLOSED;
       case InvalidResponseException unusable -> text(unusable);
-      case SocketTimeoutException _, CancellationException _ ->
-          "no response within " + timeout.toMillis() + " ms";
+      case SocketTimeoutException _, CancellationException _ -> AerospikeEndpoint.timeout(timeout);
       case ConnectException _ -> AerospikeEndpoint.CONNECTION_REFUSED;
       case UnknownHostException unknown -> "unknown host " + text(unknown);
       case NoRouteToHostException _ -> "no route to host";

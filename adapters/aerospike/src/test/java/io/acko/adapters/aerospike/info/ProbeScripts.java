@@ -3,6 +3,7 @@ package io.acko.adapters.aerospike.info;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.AdminPort;
 import io.acko.domain.manifest.ServerProbes;
@@ -41,6 +42,10 @@ record ProbeScripts(AerospikeEndpoint server, Path folder) {
     return run(ServerProbes.startup(NAMES, server.port(), new Probes(once, once, once)), "");
   }
 
+  String startupWithoutLimit() throws IOException, InterruptedException {
+    return run(ServerProbes.startup(NAMES, server.port(), Probes.DEFAULT), "");
+  }
+
   String liveness() throws IOException, InterruptedException {
     return run(ServerProbes.liveness(server.port(), Probes.DEFAULT), "");
   }
@@ -60,6 +65,10 @@ record ProbeScripts(AerospikeEndpoint server, Path folder) {
         Map.of(
             ServerProbes.JOINED_FILE,
             folder.resolve("joined-" + server.pod()).toString(),
+            ServerProbes.UNANSWERED_FILE,
+            folder.resolve("unanswered").toString(),
+            PersistedKey.AWAITING_COPIES.key(),
+            folder.resolve("waiting").toString(),
             "/configmap/aerospike.conf",
             conf().toString(),
             NAMES.podAddress(""),

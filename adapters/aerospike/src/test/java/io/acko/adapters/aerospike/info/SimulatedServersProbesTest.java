@@ -149,6 +149,24 @@ class SimulatedServersProbesTest extends ServerProbesContract<WireServers> {
   }
 
   @Test
+  void noProbeEndsAServerThatHasNeverResponded() throws Exception {
+    Files.writeString(
+        Files.createDirectories(folder.resolve("proc/7/task/8")).resolve("stat"), "8 (asd) S 1\n");
+    Files.writeString(folder.resolve("proc/7/comm"), "asd\n");
+    try (ServerSocket silent = new ServerSocket(0)) {
+      ProbeScripts pod =
+          new ProbeScripts(
+              new AerospikeEndpoint("pod", "127.0.0.1", silent.getLocalPort()), folder);
+      Files.createFile(folder.resolve("unanswered"));
+      Files.createFile(folder.resolve("waiting"));
+
+      assertThat(pod.briefLiveness()).isEqualTo(SUCCESS);
+      assertThat(pod.startup()).as("with a limit").isEqualTo(SUCCESS);
+      assertThat(pod.startupWithoutLimit()).endsWith("waits for other servers");
+    }
+  }
+
+  @Test
   void serverAtItsConnectionLimitStaysUpAndIsReadOnItsAdminPort() throws Exception {
     try (WireServers servers = new WireServers();
         ServerSocket full = new ServerSocket(0)) {

@@ -94,6 +94,7 @@ class PodMappingTest {
                     Optional.empty(),
                     /* reportedMissingData= */ false,
                     /* hasSurplusScript= */ false,
+                    /* awaitsResponse= */ false,
                     /* restarts= */ 0),
                 new ObservedPod.Readiness(true, Optional.empty(), false, true, false, false),
                 Optional.empty(),

@@ -12,6 +12,7 @@ import io.acko.adapters.simulation.kubernetes.PodFiles;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.MigrationAgent;
+import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.spec.ObjectNames;
 import java.util.List;
@@ -101,6 +102,11 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
    */
   boolean hasMigrationAgent() {
     return hasVariable(MigrationAgent.VARIABLE);
+  }
+
+  /** Returns whether the start script watches a server that has not responded yet. */
+  boolean awaitsResponse() {
+    return hasMigrationAgent() && server().filter(ServerProbes::sparesWaitingServer).isPresent();
   }
 
   /** Returns whether the server container has this environment variable. */

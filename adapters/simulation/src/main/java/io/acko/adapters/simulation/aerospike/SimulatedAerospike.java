@@ -24,6 +24,7 @@ import io.acko.adapters.simulation.kubernetes.RefillContainer;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.domain.aerospike.parameter.ServerVersion;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ServerProbes;
@@ -34,6 +35,7 @@ import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.RestartWitness;
 import io.acko.domain.observation.StartFailures;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.observation.WaitingServers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -108,6 +110,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private Function<StoredObject, Duration> queue = _ -> Duration.ZERO;
   private Function<String, HostEnvironment> setHosts = _ -> HostEnvironment.GOOD;
   private long delayedQueries;
+  private boolean ignoresImageVersion;
   private BiConsumer<StoredObject, ContainerExit> failStart = (_, _) -> {};
 
   /** A running server and its info handler. */
@@ -149,6 +152,28 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     queue = pod -> which.test(pod) ? FOR_EVER : Duration.ZERO;
   }
 
+  /** Lets every server wait silently as version 8.2 does, whatever version its image names. */
+  public void waitSilently() {
+    ignoresImageVersion = true;
+  }
+
+  /** Returns whether the pod's server listens, but is one of the {@link WaitingServers}. */
+  public boolean isSilent(StoredObject pod) {
+    return server(pod.key()).filter(this::isSilent).isPresent();
+  }
+
+  private boolean isSilent(Server server) {
+    return server.isOpen()
+        && server.clusterView().clusterGeneration() == 0
+        && waitsSilently(server);
+  }
+
+  private boolean waitsSilently(Server server) {
+    return ignoresImageVersion
+        || WaitingServers.occurIn(
+            ServerVersion.parse(server.startParameters().build()).orElseThrow());
+  }
+
   /** Sets how long requests to each pod's server are queued. */
   public void queue(Function<StoredObject, Duration> waiting) {
     queue = waiting;
@@ -168,7 +193,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   public Duration queryDuration(List<AerospikeEndpoint> nodes, Duration within) {
     return nodes.stream()
         .flatMap(node -> listening(node).stream())
-        .map(queue)
+        .map(pod -> isSilent(pod) ? FOR_EVER : queue.apply(pod))
         .map(waits -> waits.compareTo(within) > 0 ? within : waits)
         .max(Comparator.naturalOrder())
         .orElse(Duration.ZERO);
@@ -236,12 +261,12 @@ public final class SimulatedAerospike implements StoreChange.Listener {
             .flatMap(peer -> server(peer).stream())
             .anyMatch(server -> server.isOpen() && !server.isCutOff());
     boolean noneRuns =
-        peers.stream().allMatch(peer -> lost.contains(peer.name()) || !isSilent(peer));
+        peers.stream().allMatch(peer -> lost.contains(peer.name()) || !timesOut(peer));
     return peers.isEmpty() || (mesh.resolvesNames() && (reachesOne || noneRuns));
   }
 
   /** Returns whether the pod has an address at which connections time out. */
-  private boolean isSilent(ObjectKey pod) {
+  private boolean timesOut(ObjectKey pod) {
     return server(pod).filter(server -> server.isRunning() && server.isCutOff()).isPresent()
         || store
             .get(pod)
@@ -315,12 +340,16 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   /** Returns the {@code aerospike.conf} with which the pod's server would start now. */
   public Optional<String> conf(StoredObject pod) {
+    return conf(pod, unfilled.containsKey(pod.uid().text()));
+  }
+
+  private Optional<String> conf(StoredObject pod, boolean isUnfilled) {
     String uid = pod.uid().text();
     return new ServerPodSpec(store, pod)
         .conf(
             mountedConfigMap(pod),
             files.appliedSettings(pod),
-            new PodNotes(unfilled.containsKey(uid), surplus.lastMinimum(uid)));
+            new PodNotes(isUnfilled, surplus.lastMinimum(uid)));
   }
 
   /**
@@ -375,7 +404,8 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   /** Returns the response to an info command, or empty if the server does not respond. */
   public Optional<String> info(ObjectKey pod, String command) {
-    Optional<Running> open = process(pod).filter(found -> found.server().isOpen());
+    Optional<Running> open =
+        process(pod).filter(found -> found.server().isOpen() && !isSilent(found.server()));
     return store
         .get(pod)
         .map(queue)
@@ -520,6 +550,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         engine.after(Duration.ZERO, () -> failStart.accept(pod, new ContainerExit(1, message)));
         return;
       }
+      boolean startsUnfilled = unfilled.containsKey(pod.uid().text());
       // The minimum in the order is not raised. The marker is for the server after this one.
       VolumeMounts mounts = new ServerPodSpec(store, pod).mounts();
       requiredPath(pod, path -> !mesh.hasHeader(mounts.volume(path), path))
@@ -536,6 +567,9 @@ public final class SimulatedAerospike implements StoreChange.Listener {
       if (new ServerPodSpec(store, pod).hasVariable(SurplusScript.VARIABLE)) {
         surplus.watch(server);
       }
+      if (waitsSilently(server) && new ServerPodSpec(store, pod).awaitsResponse()) {
+        awaitResponse(pod, server, new SettingsWatch(conf.get()), startsUnfilled);
+      }
       if (new ServerPodSpec(store, pod).hasMigrationAgent()) {
         agentPods.removeIf(one -> !one.server().isRunning());
         agentPods.add(new AgentPod(server, pod));
@@ -546,6 +580,35 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         }
       }
     }
+  }
+
+  /** Runs the start script again if the silent server has outdated settings. */
+  private void awaitResponse(
+      StoredObject pod, Server server, SettingsWatch watch, boolean isUnfilled) {
+    engine.after(
+        WaitingServers.RESPONSE_TIMEOUT,
+        () -> {
+          boolean awaitsCluster =
+              server(pod.key()).equals(Optional.of(server))
+                  && server.isRunning()
+                  && server.clusterView().clusterGeneration() == 0;
+          if (!awaitsCluster) {
+            return;
+          }
+          StoredObject now = store.get(pod.key()).orElseThrow();
+          if (now.terminating()) {
+            return;
+          }
+          if (server.isOpen()
+              && watch.requiresRestart(
+                  ServerConf.open(conf(now, isUnfilled), machine(now)).accepted())) {
+            engine.addTrace("server", "restarted", pod.key().name() + " with new settings");
+            stop(now, /* isOrderly= */ true);
+            runStartScript(now);
+          } else {
+            awaitResponse(now, server, watch, isUnfilled);
+          }
+        });
   }
 
   private void markUnfilled(StoredObject pod, String path) {
@@ -640,14 +703,18 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   /** Stops a pod's server. The server flushes its write buffers only if the pod is terminating. */
   private void stop(StoredObject pod) {
+    stop(pod, pod.terminating());
+  }
+
+  private void stop(StoredObject pod, boolean isOrderly) {
     waiting.remove(pod.uid().text());
     decisions.remove(pod.uid().text());
     Running ended = running.remove(pod.uid().text());
     if (ended != null) {
       mesh.advance(now());
       surplus.update(ended.server());
-      noteStopDuringFill(pod, pod.terminating() && ended.server().isRunning());
-      mesh.stop(ended.server(), pod.terminating(), now());
+      noteStopDuringFill(pod, isOrderly && ended.server().isRunning());
+      mesh.stop(ended.server(), isOrderly, now());
     }
   }
 
@@ -666,8 +733,8 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     if (waits.isPositive()) {
       delayedQueries++;
     }
-    return asked == null || waits.compareTo(within) > 0
-        ? new Reading.Unknown<>("no answer within " + within)
+    return asked == null || isSilent(asked.server()) || waits.compareTo(within) > 0
+        ? new Reading.Unknown<>(AerospikeEndpoint.timeout(within))
         : new Reading.Known<>(command -> asked.handler().answerLate(command, now(), waits));
   }
 

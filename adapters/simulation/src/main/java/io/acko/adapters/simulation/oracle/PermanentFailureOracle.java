@@ -52,7 +52,8 @@ public final class PermanentFailureOracle implements Oracle {
           ObjectNames.VOLUME_STATE,
           ObjectNames.VOLUME_INIT_COMMAND,
           ObjectNames.REFILL_COMMAND,
-          ObjectNames.MIGRATION_HOLD);
+          ObjectNames.MIGRATION_HOLD,
+          ObjectNames.CONFIG_MAP_REFRESH);
 
   private final OperatorClock clock;
   private final OracleViolations violations;

@@ -149,6 +149,13 @@ public record Scenario(
     return new Scenario(seed, profile, choices, crashes, lostResponse, injectedBug, servers, hook);
   }
 
+  /**
+   * Returns whether the servers wait silently, as version 8.2 does. Half of the seeds choose that.
+   */
+  boolean hasSilentServers() {
+    return new Seed(seed).stream("server-version").happens(0.5);
+  }
+
   /** Returns whether only the user acts, and nothing fails. */
   boolean isFaultFree() {
     boolean injectsFaults =

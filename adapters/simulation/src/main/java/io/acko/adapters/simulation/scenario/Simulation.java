@@ -68,6 +68,9 @@ public final class Simulation implements OperatorListener {
     this.scenario = scenario;
     env = new SimulationEnvironment(new Seed(scenario.seed()), traceKept, scenario.servers());
     scenario.choices().ifPresent(env.faultScheduler()::replay);
+    if (scenario.hasSilentServers()) {
+      env.aerospike().waitSilently();
+    }
     oracles = new OracleSet(env, scenario.profile() != Profile.BACKUPS);
     env.operator().addListener(this);
     env.operator().addListener(coverage);

@@ -31,6 +31,7 @@ class AllSequencesTest {
           new Bound("4 pods", 2),
           new Bound("2 pods, then stop the operator", 2),
           new Bound("3 pods, then stop the operator", 2),
+          new Bound("3 pods on 8.2", 2),
           new Bound("3 pods with shadow files", 1),
           new Bound("4 pods with 3 replicas", 1));
 

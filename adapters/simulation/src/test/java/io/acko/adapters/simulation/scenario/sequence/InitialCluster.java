@@ -12,10 +12,11 @@ import java.util.regex.Pattern;
  *
  * @param replicas the replication factor, which a cluster with fewer pods gets when it grows
  * @param shadowFiles whether the data file is on an emptyDir, and only its shadow on the PVC
+ * @param waitsSilently whether the servers are silent until they have joined, as in version 8.2
  */
-record InitialCluster(int pods, int replicas, boolean shadowFiles) {
+record InitialCluster(int pods, int replicas, boolean shadowFiles, boolean waitsSilently) {
   private static final Pattern NAME =
-      Pattern.compile("(\\d) pods?(?: with (\\d) replicas?)?( with shadow files)?");
+      Pattern.compile("(\\d) pods?(?: with (\\d) replicas?)?( with shadow files)?( on 8\\.2)?");
   private static final int USUAL_REPLICAS = 2;
   private static final String LOCAL = "/opt/aerospike/local";
 
@@ -27,7 +28,8 @@ record InitialCluster(int pods, int replicas, boolean shadowFiles) {
     return new InitialCluster(
         Integer.parseInt(match.group(1)),
         match.group(2) == null ? USUAL_REPLICAS : Integer.parseInt(match.group(2)),
-        match.group(3) != null);
+        match.group(3) != null,
+        match.group(4) != null);
   }
 
   /** Returns the spec of this cluster with another size, and with these storage parameters. */
@@ -62,6 +64,7 @@ record InitialCluster(int pods, int replicas, boolean shadowFiles) {
     return (pods == 1 ? "1 pod" : pods + " pods")
         + (replicas == USUAL_REPLICAS ? "" : " with " + replicas + " replica")
         + (replicas > USUAL_REPLICAS ? "s" : "")
-        + (shadowFiles ? " with shadow files" : "");
+        + (shadowFiles ? " with shadow files" : "")
+        + (waitsSilently ? " on 8.2" : "");
   }
 }

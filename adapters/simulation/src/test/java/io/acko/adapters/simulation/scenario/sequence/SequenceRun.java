@@ -62,6 +62,9 @@ final class SequenceRun {
   private SequenceRun(Sequence sequence, int traceKept) {
     this.sequence = sequence;
     env = new SimulationEnvironment(new Seed(1), traceKept, MeshSettings.fast());
+    if (sequence.cluster().waitsSilently()) {
+      env.aerospike().waitSilently();
+    }
     cluster = new ClusterUnderTest(env);
     StoredAccounts accounts = new StoredAccounts(cluster.mesh());
     judges = new Judges(env, cluster, accounts, sequence.cluster().replicas());
