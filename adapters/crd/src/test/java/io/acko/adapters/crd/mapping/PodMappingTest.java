@@ -2,6 +2,7 @@ package io.acko.adapters.crd.mapping;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.Doc;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedVolumeInit;
 import io.acko.domain.observation.PodProblem;
@@ -44,6 +45,21 @@ class PodMappingTest {
       """;
 
   /** The server container is not the first one in this pod. */
+  @ParameterizedTest
+  @CsvSource({"1, '', false", "2, '', true", "2, missing, false", "3, missing, true"})
+  void countsRestartsWhateverTheExitCodeButNoReportOfMissingData(
+      int restarts, String report, boolean isLoop) {
+    String pod =
+        """
+        {spec: {nodeName: a, containers: [{name: aerospike-server}]},
+         status: {phase: Running, containerStatuses: [{name: aerospike-server, ready: false, restartCount: %d,
+           state: {running: {}}, lastState: {terminated: {exitCode: 0, message: "%s"}}}]}}
+        """
+            .formatted(restarts, report.isEmpty() ? "" : PodProblem.DATA_MISSING);
+
+    assertThat(PodMapping.read(Doc.of(pod)).isRestartingAgain()).isEqualTo(isLoop);
+  }
+
   @Test
   @Tag("B127")
   void mapsReadyPod() {
