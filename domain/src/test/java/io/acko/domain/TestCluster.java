@@ -18,6 +18,7 @@ import io.acko.domain.observation.BackupResource;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.KubernetesNodeAddresses;
 import io.acko.domain.observation.KubernetesNodeHealth;
+import io.acko.domain.observation.MigrationReading;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
@@ -420,6 +421,7 @@ public final class TestCluster {
   private UnwatchedResources withUnwatched = UnwatchedResources.NOT_QUERIED;
   private SchedulingRoom schedulingRoom = SchedulingRoom.UNKNOWN;
   private List<BackupResource> backups = List.of();
+  private Optional<MigrationReading> migrationReading = Optional.empty();
   private ServiceState service = ServiceState.NONE;
   private Instant now = Clusters.NOON;
 
@@ -965,12 +967,14 @@ public final class TestCluster {
         ObservedCluster.of(resource(), all, seen, Map.of())
             .withNodes(nodes)
             .withServiceSince(service, now)
+            .withMigrationsSince(migrationReading, now)
             .withUnserved(unserved)
             .withHosts(hosts)
             .withBackups(backups)
             .withUnwatched(withUnwatched)
             .withSchedulingRoom(schedulingRoom);
     service = view.aerospike().service();
+    migrationReading = view.aerospike().migrationReading();
     return withPassedPreflights(
         GetConfigQuery.of(view).map(some -> view.withSettings(reported(some))).orElse(view), cache);
   }
@@ -1024,6 +1028,7 @@ public final class TestCluster {
 
   /** Forgets the counters of the servers, as a new operator process does. */
   public void forgetReadings() {
+    migrationReading = Optional.empty();
     service = ServiceState.NONE;
   }
 }

@@ -4,6 +4,7 @@ import io.acko.domain.api.Provisional;
 import io.acko.domain.breaker.ForceRetryAnnotation;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.FirstKeyReading;
+import io.acko.domain.observation.MigrationReading;
 import io.acko.domain.observation.ServiceState;
 import io.acko.domain.plan.WriteRetries;
 import io.acko.domain.policy.ComputationCache;
@@ -28,6 +29,7 @@ import java.util.Optional;
  *     if it could not be written to the status
  * @param firstKeyReading since when all pods have reported the current Aerospike cluster key, which
  *     changes whenever a node joins or leaves
+ * @param migrationReading since when the Aerospike nodes have reported the same migration counts
  * @param service the ways in which the Aerospike nodes refuse client requests or drop records. This
  *     is not a Kubernetes Service
  * @param survey whether more pods could be scheduled, and when that was last read
@@ -42,6 +44,7 @@ public record ReconcileMemory(
     WriteRetries retries,
     Optional<UnsavedTrial> unsavedTrial,
     Optional<FirstKeyReading> firstKeyReading,
+    Optional<MigrationReading> migrationReading,
     ServiceState service,
     SchedulingRoomSurvey survey) {
   /** The state before the first reconcile. */
@@ -53,6 +56,7 @@ public record ReconcileMemory(
           Optional.empty(),
           new ComputationCache(),
           WriteRetries.NONE,
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           ServiceState.NONE,

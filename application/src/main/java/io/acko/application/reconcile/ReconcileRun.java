@@ -10,6 +10,7 @@ import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.FirstKeyReading;
+import io.acko.domain.observation.MigrationReading;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedResourceVersions;
 import io.acko.domain.observation.ServiceState;
@@ -79,6 +80,7 @@ public final class ReconcileRun {
   private ComputationCache cache;
   private WriteRetries retries;
   private Optional<FirstKeyReading> firstKeyReading;
+  private Optional<MigrationReading> migrationReading;
   private ServiceState service;
   private SchedulingRoomSurvey survey;
 
@@ -106,6 +108,7 @@ public final class ReconcileRun {
     this.cache = memory.cache();
     this.retries = memory.retries();
     this.firstKeyReading = memory.firstKeyReading();
+    this.migrationReading = memory.migrationReading();
     this.service = memory.service();
     this.survey = memory.survey();
   }
@@ -176,6 +179,8 @@ public final class ReconcileRun {
     Instant answered = requests.now();
     firstKeyReading = FirstKeyReading.after(firstKeyReading, cluster, answered);
     cluster = withService(cluster.withFirstKeyReading(firstKeyReading));
+    cluster = cluster.withMigrationsSince(migrationReading, answered);
+    migrationReading = cluster.aerospike().migrationReading();
     Optional<GetConfigQuery> query = planner.runtimeConfigQuery(cluster, answered);
     if (query.isPresent()) {
       IoRequest readConfig = new IoRequest.ReadConfig(query.get(), ReconcileTimeouts.NODE_REQUEST);
@@ -499,6 +504,7 @@ public final class ReconcileRun {
         currentRetries(),
         status.unsavedTrial(),
         firstKeyReading,
+        migrationReading,
         service,
         survey);
   }

@@ -330,6 +330,7 @@ class ReconcileRunTest {
         memory.retries(),
         memory.unsavedTrial(),
         memory.firstKeyReading(),
+        memory.migrationReading(),
         ServiceState.NONE,
         memory.survey());
   }
@@ -400,6 +401,7 @@ class ReconcileRunTest {
             memory.retries(),
             memory.unsavedTrial(),
             memory.firstKeyReading(),
+            memory.migrationReading(),
             ServiceState.NONE,
             memory.survey());
 

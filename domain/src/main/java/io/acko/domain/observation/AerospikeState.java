@@ -12,17 +12,20 @@ import java.util.SortedMap;
  * @param nodes the info responses by pod name; a pod that was not queried has no entry
  * @param settings the runtime values of the parameters that are being changed dynamically
  * @param firstKeyReading since when all nodes have reported their present cluster key
+ * @param migrationReading since when the nodes have reported their present migration counts
  * @param service how the servers refuse requests or drop records
  */
 public record AerospikeState(
     SortedMap<String, Reading<AerospikeNodeInfo>> nodes,
     ObservedRuntimeConfig settings,
     Optional<FirstKeyReading> firstKeyReading,
+    Optional<MigrationReading> migrationReading,
     ServiceState service) {
   static final AerospikeState NOT_QUERIED =
       new AerospikeState(
           Collections.emptySortedMap(),
           ObservedRuntimeConfig.NOT_QUERIED,
+          Optional.empty(),
           Optional.empty(),
           ServiceState.NONE);
 

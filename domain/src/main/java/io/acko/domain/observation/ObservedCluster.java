@@ -258,7 +258,11 @@ public record ObservedCluster(
             resource,
             kubernetes.withPods(pods),
             new AerospikeState(
-                responses, aerospike.settings(), Optional.empty(), aerospike.service()));
+                responses,
+                aerospike.settings(),
+                Optional.empty(),
+                Optional.empty(),
+                aerospike.service()));
     return !resource.defaults().resolvesConflictsByTime() && ServerClocks.agree(queried)
         ? queried.withResource(resource.withDefaults(resource.defaults().withAgreedClocks()))
         : queried;
@@ -278,7 +282,11 @@ public record ObservedCluster(
         resource,
         kubernetes,
         new AerospikeState(
-            aerospike.nodes(), settings, aerospike.firstKeyReading(), aerospike.service()));
+            aerospike.nodes(),
+            settings,
+            aerospike.firstKeyReading(),
+            aerospike.migrationReading(),
+            aerospike.service()));
   }
 
   /**
@@ -289,7 +297,28 @@ public record ObservedCluster(
     return new ObservedCluster(
         resource,
         kubernetes,
-        new AerospikeState(aerospike.nodes(), aerospike.settings(), reading, aerospike.service()));
+        new AerospikeState(
+            aerospike.nodes(),
+            aerospike.settings(),
+            reading,
+            aerospike.migrationReading(),
+            aerospike.service()));
+  }
+
+  /**
+   * Adds the time since which the nodes have reported their migration counts. Call this method
+   * after {@link #withNodes}.
+   */
+  public ObservedCluster withMigrationsSince(Optional<MigrationReading> previous, Instant now) {
+    return new ObservedCluster(
+        resource,
+        kubernetes,
+        new AerospikeState(
+            aerospike.nodes(),
+            aerospike.settings(),
+            aerospike.firstKeyReading(),
+            Optional.of(MigrationReading.after(previous, this, now)),
+            aerospike.service()));
   }
 
   /**
@@ -307,6 +336,7 @@ public record ObservedCluster(
             aerospike.nodes(),
             aerospike.settings(),
             aerospike.firstKeyReading(),
+            aerospike.migrationReading(),
             previous.after(this, now)));
   }
 

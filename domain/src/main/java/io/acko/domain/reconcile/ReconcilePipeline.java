@@ -36,6 +36,7 @@ import io.acko.domain.policy.rollout.OnDemandRestartPolicy;
 import io.acko.domain.policy.rollout.RollingRestartPolicy;
 import io.acko.domain.policy.rollout.ScaleDownPolicy;
 import io.acko.domain.policy.rollout.ScaleDownVerificationPolicy;
+import io.acko.domain.policy.rollout.ScaleUpWaitPolicy;
 import io.acko.domain.policy.rollout.StalePvcPolicy;
 import io.acko.domain.policy.rollout.SurplusPodPolicy;
 import io.acko.domain.policy.runtime.DynamicConfigPolicy;
@@ -268,6 +269,7 @@ final class ReconcilePipeline {
     plan.add(new ScaleDownVerificationPolicy(), ALL_WRITES);
     // This runs before restarts, because a dynamic change can make a restart unnecessary.
     plan.add(new DynamicConfigPolicy(), ALL_WRITES);
+    plan.add(ScaleUpWaitPolicy::awaitFlush);
     plan.add(new RollingRestartPolicy(), ALL_WRITES);
     // This follows RollingRestartPolicy, because a resume from hibernation may need that policy to
     // repair pods. A hibernation starts only when the other changes have finished.
@@ -279,6 +281,7 @@ final class ReconcilePipeline {
     // off a blocked node.
     plan.add(new NodeBlockListPolicy(), ALL_WRITES);
     plan.add(new StalePvcPolicy(), ALL_WRITES);
+    plan.add(ScaleUpWaitPolicy::awaitMigrations);
     plan.add(ReplicationFactorPolicy::awaitEffect, ALL_WRITES);
   }
 

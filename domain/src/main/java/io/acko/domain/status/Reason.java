@@ -953,6 +953,11 @@ public enum Reason implements ApiEnum {
       Category.PROGRESS,
       "the operator checks stability a second time before it disrupts a pod",
       "wait a few seconds"),
+  ADDING_PODS(
+      "AddingPods",
+      Category.PROGRESS,
+      "a scale-up adds fewer pods at a time than there are replicas, so that every record keeps a copy on disk",
+      "wait; spec.lifecycle.migrationSpeed: Fast shortens the migrations of planned changes"),
   APPLYING_DYNAMIC_CONFIG(
       "ApplyingDynamicConfig",
       Category.PROGRESS,

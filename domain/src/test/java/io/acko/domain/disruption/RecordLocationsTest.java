@@ -380,7 +380,7 @@ class RecordLocationsTest {
 
   @Test
   void lossOfTwoPodsThatHaveJustJoinedIsReported() {
-    TestCluster cluster = stable(3, 2).withSpec(spec(5, 2));
+    TestCluster cluster = stable(3, 2).withSpec(spec(5, 2)).replicas("demo-0", 5);
     join(cluster, "demo-0-3", "demo-0-4");
 
     pods("3 4").forEach(pod -> loseVolume(cluster.without(pod), pod));

@@ -150,10 +150,12 @@ class KnownBugsTest {
   @Tag("F042")
   void scalesUpNewRackBeforeScalingDownOthers() {
     TestCluster cluster = TestCluster.stable(racks(4, 1)).withSpec(racks(4, 1, 2));
-    assertThat(cluster.replicasOf("demo-2")).isEqualTo(2);
+    assertThat(cluster.replicasOf("demo-2")).isEqualTo(1);
     assertThat(cluster.replicasOf("demo-1")).isEqualTo(4);
     assertThat(disruptions(cluster, LONG)).as("while the new pods are unready").isEmpty();
     cluster.addPod("demo-2-0", 2, "0");
+    assertThat(disruptions(cluster.joined("9F"), LONG)).as("before the second pod").isEmpty();
+    assertThat(cluster.replicasOf("demo-2")).isEqualTo(2);
     cluster.addPod("demo-2-1", 2, "0");
     cluster.joined("A0");
     assertThat(rescale(cluster).target().name()).isEqualTo("demo-1");
@@ -228,9 +230,11 @@ class KnownBugsTest {
   @Tag("B014")
   void awaitsNewPodsBeforeRestartingOldOnes() {
     TestCluster cluster = TestCluster.stable(3).withSpec(TestCluster.changed(TestCluster.spec(5)));
-    assertThat(cluster.replicasOf("demo-0")).isEqualTo(5);
+    assertThat(cluster.replicasOf("demo-0")).isEqualTo(4);
     assertThat(disruptions(cluster, LONG)).isEmpty();
-    cluster.addPod("demo-0-3", 0, "0").server(ServerContainerState.ABSENT);
+    cluster.addPod("demo-0-3", 0, "0");
+    assertThat(disruptions(cluster.joined("A0"), LONG)).isEmpty();
+    assertThat(cluster.replicasOf("demo-0")).isEqualTo(5);
     cluster.addPod("demo-0-4", 0, "0").server(ServerContainerState.ABSENT);
     assertThat(disruptions(cluster, LONG)).isEmpty();
     assertThat(cluster.pod("demo-0-3").isAnswering()).isTrue();

@@ -43,7 +43,7 @@ public final class StalledMigrations {
    * How long the number of partitions left to migrate must stay the same before a full node counts
    * as stalled.
    */
-  private static final Duration NO_PROGRESS = Duration.ofSeconds(30);
+  static final Duration NO_PROGRESS = Duration.ofSeconds(30);
 
   private StalledMigrations() {}
 

@@ -1,6 +1,7 @@
 package io.acko.domain.policy.resources;
 
 import io.acko.domain.api.Provisional;
+import io.acko.domain.disruption.facts.ScaleUpStep;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.DefaultSecurityContext;
@@ -45,7 +46,7 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
     List<WriteStep> steps = new ArrayList<>();
     List<Rack> racks = context.spec().racks();
     // Only scales up. ScaleDownPolicy removes pods, after the safety checks.
-    List<Integer> replicas = ScaleUpCalculator.replicas(context.observed());
+    List<Integer> replicas = ScaleUpStep.of(context.safety()).replicas();
     for (int i = 0; i < racks.size(); i++) {
       steps.addAll(context.apply(statefulSet(context, racks.get(i), replicas.get(i))));
     }
@@ -76,7 +77,7 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
             .map(ObservedObject::body)
             .filter(pdb -> PdbManifest.hasMinAvailable(pdb) && !PdbManifest.blocksEvictions(pdb))
             .isPresent()
-        && ScaleUpCalculator.isDue(context.observed());
+        && ScaleUpStep.isDue(context.safety());
   }
 
   /**

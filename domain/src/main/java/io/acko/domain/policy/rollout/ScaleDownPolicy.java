@@ -3,6 +3,7 @@ package io.acko.domain.policy.rollout;
 import io.acko.domain.api.Provisional;
 import io.acko.domain.disruption.checks.SafetyCheck;
 import io.acko.domain.disruption.facts.OrderedPodCreation;
+import io.acko.domain.disruption.facts.ScaleUpStep;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
@@ -76,6 +77,9 @@ public final class ScaleDownPolicy implements ReconcilePolicy {
 
     // When pods move between racks, the new pods are added first. If the scale-up is blocked, no
     // pod is removed.
+    if (ScaleUpStep.of(context.safety()).awaited().isPresent()) {
+      return Optional.empty();
+    }
     if (topology.pods().size() <= context.spec().size()) {
       Optional<PolicyResult> blocked = BlockedScaleUp.of(context);
       if (blocked.isPresent()) {

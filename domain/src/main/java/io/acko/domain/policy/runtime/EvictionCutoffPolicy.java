@@ -7,6 +7,7 @@ import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.facts.CapacityFacts;
 import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
+import io.acko.domain.disruption.facts.ScaleUpStep;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.AerospikeEndpoint;
@@ -15,7 +16,6 @@ import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
-import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
@@ -34,8 +34,7 @@ public final class EvictionCutoffPolicy implements ReconcilePolicy {
 
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
-    if (context.resource().hasStoppedForHibernation()
-        || !ScaleUpCalculator.isDue(context.observed())) {
+    if (context.resource().hasStoppedForHibernation() || !ScaleUpStep.isDue(context.safety())) {
       return new PolicyResult.InSync();
     }
     // A scale-up does not wait for nodes that do not respond.
@@ -67,7 +66,7 @@ public final class EvictionCutoffPolicy implements ReconcilePolicy {
       return PolicyResult.waitFor(
           Reason.CAPACITY_THRESHOLD,
           Obstacle.of("The scale-up is waiting: " + scaleUp.describe(breach), consent)
-              .withAction("wait until then, or add more pods at once"),
+              .withAction("wait until then, or raise the size further"),
           RECHECK);
     }
     List<AerospikeEndpoint> servers =

@@ -3,6 +3,7 @@ package io.acko.domain.policy.safety;
 import io.acko.domain.api.Provisional;
 import io.acko.domain.disruption.PdbEvictionState;
 import io.acko.domain.disruption.checks.EvictionChecks;
+import io.acko.domain.disruption.facts.ScaleUpStep;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.manifest.PdbManifest;
@@ -16,7 +17,6 @@ import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.IntOrPercent;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
-import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.topology.RackStatefulSet;
 import java.util.List;
 import java.util.Optional;
@@ -152,7 +152,7 @@ public final class PdbPolicy implements ReconcilePolicy {
   private static boolean isAboutToScaleUp(ReconcileContext context) {
     return !context.specUnverified()
         && !context.spec().paused()
-        && ScaleUpCalculator.isDue(context.observed());
+        && ScaleUpStep.isDue(context.safety());
   }
 
   /** Limits maxUnavailable so that evictions cannot remove all replicas of a record. */

@@ -5,6 +5,7 @@ import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.ClusterPvcs;
@@ -24,7 +25,8 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Calculates how many pods each rack's StatefulSet may have now. It never scales down.
+ * Calculates how many pods each rack's StatefulSet may have at the end of a scale-up. It never
+ * scales down. {@code ScaleUpStep} decides how many of these pods are added at a time.
  *
  * <p>A scale-up does not wait for a healthy cluster, because an unhealthy cluster may need the new
  * node. It has two limits:
@@ -43,24 +45,66 @@ public final class ScaleUpCalculator {
 
   /** Returns the replica count of each rack, in spec order. */
   public static List<Integer> replicas(ObservedCluster observed) {
-    return observed.resource().hasStoppedForHibernation()
-            || HibernationProgress.hasStarted(observed)
+    return isHibernating(observed)
         ? observed.resource().spec().racks().stream()
             .map(rack -> hibernatedReplicas(observed, rack.id()))
             .toList()
         : scaledUp(observed);
   }
 
-  /** Returns whether a rack can get more pods now. */
-  public static boolean isDue(ObservedCluster observed) {
-    List<Rack> racks = observed.resource().spec().racks();
-    List<Integer> replicas = replicas(observed);
-    RackTopology topology = RackTopology.of(observed);
+  /**
+   * Returns the part of a scale-up that adds no new pod. It has the present pods of each rack, and
+   * the former members that return.
+   *
+   * @param limits the result of {@link #replicas(ObservedCluster)}
+   */
+  public static List<Integer> withoutNewPods(ObservedCluster observed, List<Integer> limits) {
+    if (isHibernating(observed)) {
+      return limits;
+    }
+    List<Rack> racks = observed.spec().racks();
     return IntStream.range(0, racks.size())
+        .mapToObj(i -> withoutNewPods(observed, racks.get(i), limits.get(i)))
+        .toList();
+  }
+
+  private static int withoutNewPods(ObservedCluster observed, Rack rack, int limit) {
+    Optional<RackStatefulSet> set = RackTopology.of(observed).forRack(rack.id());
+    int known =
+        set.map(RackStatefulSet::retainedReplicas)
+            .orElseGet(
+                () ->
+                    Math.max(
+                        lastKnownReplicas(observed, rack.id()),
+                        RemovedMembers.memberCount(observed, rack.id())));
+    for (int count = limit; count > known; count--) {
+      String pod = observed.names().pod(rack.id(), count - 1);
+      if ((set.isEmpty() && observed.pod(pod).isPresent())
+          || hasCurrentPvc(observed, rack, pod, set.isPresent())) {
+        return count;
+      }
+    }
+    return Math.min(known, limit);
+  }
+
+  /**
+   * Returns whether a pod that no StatefulSet includes may have current records on a PVC. The PVC
+   * need not be bound, because a restored one may bind only with its pod.
+   */
+  private static boolean hasCurrentPvc(
+      ObservedCluster observed, Rack rack, String pod, boolean hasStatefulSet) {
+    return observed.spec().storageOf(rack).pvcVolumes().stream()
+        .flatMap(volume -> observed.object(ObjectNames.pvc(volume.name(), pod)).stream())
+        .filter(pvc -> !pvc.terminating() && !ClusterPvcs.isMarkedStale(pvc))
         .anyMatch(
-            i ->
-                replicas.get(i)
-                    > topology.forRack(racks.get(i).id()).map(RackStatefulSet::replicas).orElse(0));
+            pvc ->
+                ClusterPvcs.isOfUnfinishedScaleUp(observed, pvc)
+                    || (!hasStatefulSet && observed.status().appliedSpec().isEmpty()));
+  }
+
+  private static boolean isHibernating(ObservedCluster observed) {
+    return observed.resource().hasStoppedForHibernation()
+        || HibernationProgress.hasStarted(observed);
   }
 
   /**

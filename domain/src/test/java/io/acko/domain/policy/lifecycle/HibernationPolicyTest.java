@@ -140,7 +140,7 @@ class HibernationPolicyTest {
       cluster.reconcile();
       assertThat(minimum(cluster)).contains("2");
       if (size == 5) {
-        assertThat(cluster.replicasOf("demo-0")).as("it grows at once").isEqualTo(5);
+        assertThat(cluster.replicasOf("demo-0")).as("it grows at once").isEqualTo(4);
       } else {
         assertThat(ScaleDowns.rescale(cluster).replicas()).as("one at a time").isEqualTo(2);
       }

@@ -47,7 +47,7 @@ class ScaleDownPolicyTest {
                 .findFirst()
                 .orElseThrow();
     assertThat(apply.manifest().body().at("spec", "replicas").flatMap(JsonValue::asInteger))
-        .contains(5);
+        .contains(4);
   }
 
   @Test
@@ -191,9 +191,10 @@ class ScaleDownPolicyTest {
   void removesRackPodsBeforeItsObjects() {
     TestCluster cluster = TestCluster.stable(racks(4, 1, 2)).withSpec(racks(4, 1));
     // Scale-up comes first: rack 1 gets the two pods of rack 2.
-    assertThat(cluster.replicasOf("demo-1")).isEqualTo(4);
+    assertThat(cluster.replicasOf("demo-1")).isEqualTo(3);
     assertThat(next(cluster, Duration.ofMinutes(2))).as("before the new pods are ready").isEmpty();
     cluster.addPod("demo-1-2", 1, "0");
+    assertThat(next(cluster.joined("9F"), Duration.ofMinutes(2))).as("between the pods").isEmpty();
     cluster.addPod("demo-1-3", 1, "0");
     cluster.joined("A0");
     for (int left = 1; left >= 0; left--) {
@@ -234,9 +235,24 @@ class ScaleDownPolicyTest {
   }
 
   @Test
+  void ignoredNewPodDoesNotLetTheOldRackShrinkBeforeTheOtherNewPods() {
+    TestCluster cluster =
+        TestCluster.stable(3)
+            .withSpec(
+                inOneRack(3, TestCluster.oneRack().with("maxIgnorablePods", JsonValue.of(1))));
+    cluster.addPod("demo-1-0", 1, "0").server(ServerContainerState.ABSENT).createdAt(cluster.now());
+    assertThat(next(cluster, Duration.ofSeconds(50))).isEmpty();
+  }
+
+  @Test
   void neverExceedsEightNodes() {
     TestCluster cluster = TestCluster.stable(5).withSpec(racks(5, 1));
     assertThat(cluster.replicasOf("demo-0")).isEqualTo(5);
+    for (int pod = 0; pod < 3; pod++) {
+      cluster.reconcile();
+      cluster.addPod("demo-1-" + pod, 1, "0");
+      cluster.joined("A" + pod).withHistoryUpdated().later(Duration.ofSeconds(2));
+    }
     assertThat(cluster.replicasOf("demo-1")).isEqualTo(3);
     cluster.scaledDownTo("demo-0", 4).without("demo-0-4").withUnappliedSpec(cluster.spec());
     WriteStep.Apply grown =
@@ -290,10 +306,9 @@ class ScaleDownPolicyTest {
   void removesNeverJoinedPodsWithoutDataChecks() {
     TestCluster cluster = TestCluster.stable(3).withSpec(TestCluster.spec(5));
     cluster.addPod("demo-0-3", 0, "0").server(ServerContainerState.ABSENT);
-    cluster.addPod("demo-0-4", 0, "0").server(ServerContainerState.ABSENT);
     assertThat(next(cluster, Duration.ofMinutes(2))).isEmpty();
     cluster.withSpec(TestCluster.spec(3));
-    assertThat(rescale(cluster).replicas()).isEqualTo(4);
+    assertThat(rescale(cluster).replicas()).isEqualTo(3);
   }
 
   @Test

@@ -134,7 +134,7 @@ class PdbPolicyTest {
     assertThat(cluster.replicasOf("demo-2")).isEqualTo(1);
 
     cluster.reconcile();
-    assertThat(cluster.replicasOf("demo-2")).isEqualTo(3);
+    assertThat(cluster.replicasOf("demo-2")).isEqualTo(2);
   }
 
   private static ClusterSpec withRacks(int size, String racks) {

@@ -132,7 +132,7 @@ class FullNamespaceTest {
     List<String> later = List.of("demo-0-4", "demo-0-5", "demo-0-6");
     later.forEach(pod -> env.kubernetes().setSchedulable(pod, false));
     cluster.edit(spec -> spec.override(spec.build().with("size", JsonValue.of(7))));
-    cluster.await(() -> env.user().pods().size() == 7);
+    cluster.await(() -> env.user().pods().size() == machines + 1);
     assertThat(adviceFor(Duration.ofMinutes(5))).noneMatch(Advice::awaitsChange);
     assertThat(firstAdvice().action()).contains("cannot finish", "lower spec.size to " + machines);
 

@@ -16,7 +16,8 @@ record Event(Timing timing, Action action, List<Integer> pods) {
     DURING_WAIT("during the wait"),
     /**
      * Halfway through the migration that the previous event has caused. If a pod restarts, that is
-     * the migration which fills it.
+     * the migration which fills it. If the event names pods that a scale-up has yet to add, it is
+     * the migration to the last of them.
      */
     MEANWHILE("meanwhile"),
     /** When the migrations have ended, and nothing changes any more. */
@@ -51,6 +52,11 @@ record Event(Timing timing, Action action, List<Integer> pods) {
     RECONNECT("reconnect"),
     ADD_POD("add a pod"),
     ADD_TWO_PODS("add two pods"),
+    /**
+     * Once both new servers run, the migrations are faster than a flush, as those of real
+     * partitions are. Both servers are killed at the moment when the last migration ends.
+     */
+    ADD_TWO_CRASHING_PODS("add two pods that crash before they flush"),
     REMOVE_POD("remove a pod"),
     DELETE_STATEFUL_SET("delete the StatefulSet"),
     SCALE_STATEFUL_SET_TO_ZERO("scale the StatefulSet to zero"),

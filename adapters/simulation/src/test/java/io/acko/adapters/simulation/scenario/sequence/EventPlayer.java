@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.scenario.sequence;
 
+import io.acko.adapters.simulation.aerospike.data.MigrationRate;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
@@ -15,6 +16,7 @@ import io.acko.domain.json.JsonValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 /** Decides which events can happen to the cluster now, and makes them happen. */
@@ -24,6 +26,7 @@ final class EventPlayer {
       Pattern.compile("give up|data loss|loses|is lost|are lost|permanently lost");
 
   private static final Duration CREATION_TIME = Duration.ofSeconds(40);
+  private static final Duration SCALE_UP_TIME = Duration.ofMinutes(2);
 
   private final SimulationEnvironment env;
   private final ClusterUnderTest cluster;
@@ -92,7 +95,8 @@ final class EventPlayer {
     return switch (action) {
       case Advice advice -> runs && offer(advice).isPresent();
       case Change.ADD_POD -> runs && size + 1 <= ClusterUnderTest.MAX_PODS;
-      case Change.ADD_TWO_PODS -> runs && size + 2 <= ClusterUnderTest.MAX_PODS;
+      case Change.ADD_TWO_PODS, Change.ADD_TWO_CRASHING_PODS ->
+          runs && size + 2 <= ClusterUnderTest.MAX_PODS;
       case Change.REMOVE_POD -> runs && size > 1;
       case Change.LOWER_WRITE_LIMIT -> runs && !lowWriteLimit && !cluster.serves();
       case Change.DELETE_STATEFUL_SET, Change.SCALE_STATEFUL_SET_TO_ZERO -> replicas > 0;
@@ -122,6 +126,7 @@ final class EventPlayer {
       case RECONNECT -> pods.forEach(pod -> cluster.mesh().reconnect(server(pod)));
       case ADD_POD -> resize(size + 1);
       case ADD_TWO_PODS -> resize(size + 2);
+      case ADD_TWO_CRASHING_PODS -> addCrashingPods(List.of(size, size + 1));
       case REMOVE_POD -> resize(size - 1);
       case DELETE_STATEFUL_SET ->
           env.user().delete(Kinds.STATEFUL_SET, ClusterUnderTest.STATEFUL_SET);
@@ -204,6 +209,26 @@ final class EventPlayer {
     records.faultKills(pod);
     env.aerospike().kill(object.key());
     env.kubernetes().crash(object.key());
+  }
+
+  /** No client writes meanwhile, so only records that a migration has moved can be lost. */
+  private void addCrashingPods(List<Integer> pods) {
+    resize(size + pods.size());
+    env.engine()
+        .runUntil(
+            () -> pods.stream().allMatch(pod -> cluster.runningServer(pod).isPresent()),
+            SCALE_UP_TIME);
+    cluster.mesh().setMigrationRate(MigrationRate.immediate());
+    BooleanSupplier areFilled =
+        () ->
+            cluster.remainingMigrations() == 0
+                && cluster.servingClusters().stream()
+                    .anyMatch(members -> ClusterUnderTest.podsOf(members).containsAll(pods));
+    env.engine().runUntil(areFilled::getAsBoolean, SCALE_UP_TIME);
+    cluster.mesh().setMigrationRate(SequenceRun.SLOW);
+    if (areFilled.getAsBoolean()) {
+      pods.forEach(this::crash);
+    }
   }
 
   private void replaceVolumes(List<Integer> pods, Verdict verdict) {

@@ -12,7 +12,8 @@ class PastSequencesTest {
   @ParameterizedTest(name = "{0}")
   @ValueSource(
       strings = {
-        // These seven were also measured on real servers.
+        // These eight were also measured on real servers.
+        "3 pods, then add two pods that crash before they flush",
         "3 pods, then stop 1+2, then lower the write limit, then consent",
         "1 pod, then add two pods, meanwhile stop 1+2",
         "3 pods with shadow files, then stop 1+2",

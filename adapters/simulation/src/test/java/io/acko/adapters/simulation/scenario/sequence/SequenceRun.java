@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 final class SequenceRun {
   /** Slow enough that the operator sees a migration before half of it is done. */
-  private static final MigrationRate SLOW = MeshSettings.loaded().migrationRate();
+  static final MigrationRate SLOW = MeshSettings.loaded().migrationRate();
 
   private static final int MOST_ADVICE = 5;
 
@@ -109,6 +109,7 @@ final class SequenceRun {
     judges.awaitQuiet();
     cluster.mesh().setMigrationRate(SLOW);
     for (Event event : sequence.events()) {
+      awaitAddedPods(event);
       if (!await(event.timing()) || !isPossible(event)) {
         judges.fail(new Failure(Requirement.SEQUENCE_RUNS, "impossible: " + event));
         return;
@@ -127,6 +128,17 @@ final class SequenceRun {
     int pods = sequence.cluster().pods();
     return cluster.mesh().running().stream().filter(one -> one.isStableMemberOf(pods)).count()
         == pods;
+  }
+
+  /** A scale-up adds its pods one after the other. */
+  private void awaitAddedPods(Event event) {
+    List<Integer> added =
+        event.pods().stream().filter(pod -> !cluster.pods().contains(pod)).toList();
+    if (event.timing() == Timing.MEANWHILE) {
+      judges.await(
+          () -> added.stream().allMatch(pod -> cluster.runningServer(pod).isPresent()),
+          Judges.LONGEST_WAIT_SECONDS);
+    }
   }
 
   /** Returns false if that moment does not come. */
