@@ -263,8 +263,13 @@ public final class DisruptionStateTracker {
     return state.withPodsToRestore(
         state.podsToRestore().stream()
             .filter(pod -> context.topology().forPod(pod).isEmpty())
-            .filter(pod -> state.lostNodes().containsKey(pod))
+            .filter(pod -> state.lostNodes().containsKey(pod) || hasStore(state, pod))
             .toList());
+  }
+
+  /** A new pod that was never in a stable cluster is not a lost node, but it can have records. */
+  private static boolean hasStore(DisruptionState state, String pod) {
+    return state.namespaces().values().stream().anyMatch(one -> one.stores().containsKey(pod));
   }
 
   /**
