@@ -25,13 +25,16 @@ public record MigrationReading(List<Member> members, Instant since) {
    * What one node reports.
    *
    * @param migrating the partitions that each of its namespaces has left to send or receive
+   * @param recordsSent the records that its migrations have sent. A large partition can take
+   *     minutes, during which only this count shows progress
    */
   public record Member(
       String pod,
       Reading<String> clusterKey,
       Reading<Boolean> allowed,
       Reading<Long> remaining,
-      Reading<List<Reading<Long>>> migrating) {}
+      Reading<List<Reading<Long>>> migrating,
+      long recordsSent) {}
 
   /** Returns the previous reading if nothing has changed, and otherwise a new reading. */
   public static MigrationReading after(
@@ -63,6 +66,9 @@ public record MigrationReading(List<Member> members, Instant since) {
         node.migrations().allowed(),
         node.migrations().partitionsRemaining(),
         node.namespaces()
-            .map(all -> all.values().stream().map(one -> one.partitions().migrating()).toList()));
+            .map(all -> all.values().stream().map(one -> one.partitions().migrating()).toList()),
+        node.service().statistics().values().stream()
+            .mapToLong(all -> all.getOrDefault(ServiceStatistic.MIGRATED_RECORDS, 0L))
+            .sum());
   }
 }

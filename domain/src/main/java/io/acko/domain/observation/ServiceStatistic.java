@@ -26,6 +26,8 @@ public enum ServiceStatistic {
   RECORD_TOO_BIG("fail_record_too_big"),
   FORBIDDEN("fail_xdr_forbidden"),
   EVICTED("evicted_objects"),
+  /** The records that migrations have sent since the last rebalance, without retransmissions. */
+  MIGRATED_RECORDS("migrate_records_transmitted"),
   /** The blocks that wait to be written to all files and devices. */
   WRITE_QUEUE(".write_q .shadow_write_q .backing_write_q"),
   READ_ERRORS(".read_errors"),

@@ -99,6 +99,16 @@ class ScaleUpStepTest {
   }
 
   @Test
+  void slowMigrationOfALargePartitionIsNoStall() {
+    TestCluster cluster = filling();
+    for (int sent = 1; sent <= 5; sent++) {
+      cluster.reporting("namespace/test/migrate_records_transmitted", String.valueOf(sent));
+      assertThat(replicas(cluster)).containsExactly(4);
+      assertThat(replicas(cluster.later(Duration.ofSeconds(20)))).containsExactly(4);
+    }
+  }
+
+  @Test
   void silentMemberIsNeitherAnEndNorAStall() {
     TestCluster cluster = filling().reporting(REMAINING, "0");
     cluster.pod("demo-0-1").unreachable();
