@@ -131,7 +131,7 @@ class PreflightTest {
   @Test
   @Tag("full")
   void decidesAboutASettingThatTheTableOfAPatchReleaseLacks() {
-    cluster.spec().image("aerospike:ce-8.1.2.5");
+    cluster.spec().image("aerospike:ce-8.1.2.6");
     assertRolledOut();
     List<String> upgraded = readyPods();
     JsonObject unknown =
