@@ -3,17 +3,20 @@ package io.acko.application.plan;
 import io.acko.domain.aerospike.diff.ChangeImpact;
 import io.acko.domain.aerospike.diff.ConfigChangeSet;
 import io.acko.domain.disruption.facts.RefillRequest;
+import io.acko.domain.disruption.facts.ScaleUpStep;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ConfigUpdate;
+import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.DeletedRecords;
 import io.acko.domain.state.storage.NamespaceStorage;
 import io.acko.domain.state.storage.Pvc;
 import io.acko.domain.state.topology.DesiredRevision;
+import io.acko.domain.state.topology.RackTopology;
 import io.acko.domain.status.OperationState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -66,18 +69,36 @@ public record PodImpactAnalyzer(
   private List<PodImpact> whenRunning() {
     Map<String, ObservedPod> existing = new LinkedHashMap<>();
     observed.pods().forEach(pod -> existing.put(pod.name(), pod));
+    List<String> steps = scaleUpSteps().stream().toList();
     List<PodImpact> all = new ArrayList<>();
     for (int i = 0; i < desired.racks().size(); i++) {
       Rack rack = desired.racks().get(i);
       for (int ordinal = 0; ordinal < desired.rackSizes().get(i); ordinal++) {
         String name = observed.names().pod(rack.id(), ordinal);
         ObservedPod pod = existing.remove(name);
-        all.add(
-            pod == null ? new PodImpact(name, PodImpact.Action.CREATE, List.of()) : of(pod, rack));
+        all.add(pod == null ? new PodImpact(name, PodImpact.Action.CREATE, steps) : of(pod, rack));
       }
     }
     existing.values().forEach(pod -> all.add(removed(pod)));
     return all;
+  }
+
+  /** Describes a scale-up of a running cluster, if it needs more than one step. */
+  private Optional<String> scaleUpSteps() {
+    List<String> present = RackTopology.of(observed).pods();
+    long added =
+        observed.names().pods(desired).stream().filter(pod -> !present.contains(pod)).count();
+    int size =
+        ScaleUpStep.size(
+            Stream.of(observed.spec(), desired)
+                .flatMap(spec -> ReplicationFactors.of(spec).byNamespace().values().stream())
+                .min(Integer::compare)
+                .orElse(1));
+    return observed.pods().isEmpty() || added <= size
+        ? Optional.empty()
+        : Optional.of(
+            "if the cluster has records, %d at a time, each step after the migrations of the previous one"
+                .formatted(size));
   }
 
   private PodImpact removed(ObservedPod pod) {

@@ -278,6 +278,8 @@ class PlanClusterTest {
         .extracting(PodImpact::action)
         .containsExactly(
             Action.UNCHANGED, Action.UNCHANGED, Action.UNCHANGED, Action.CREATE, Action.CREATE);
+    assertThat(preview.pods().getLast().why()).singleElement().asString().contains("1 at a time");
+    assertThat(preview(running(3, 3), Clusters.spec(4)).pods().getLast().why()).isEmpty();
     assertThat(preview.risks()).isEmpty();
   }
 

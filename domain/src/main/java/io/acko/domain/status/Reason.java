@@ -47,7 +47,8 @@ public enum Reason implements ApiEnum {
           "if a volume is permanently lost, delete its PVC and its pod",
           LastResort.LOSES_ONLY_COPIES),
       new LastResort(
-          "set spec.aerospikeConfig.service.min-cluster-size to 1", LastResort.SERVES_INCOMPLETE)),
+          "set spec.aerospikeConfig.service.min-cluster-size to 1, and delete the older pods that the status names for it",
+          LastResort.SERVES_INCOMPLETE)),
   RECORDS_UNAVAILABLE(
       "RecordsUnavailable",
       Category.DATA_UNAVAILABLE,
@@ -1032,7 +1033,7 @@ public enum Reason implements ApiEnum {
       "ProbesEndWaitingServer",
       Category.REVISION,
       "older pods run server 8.2 or later, which is silent while it waits for other servers; their probes take that for a hang, and end the server",
-      "make room for a restart, and run acko restart with the name of the cluster"),
+      "run acko restart with the name of the cluster; it has the same safety checks as any rolling restart"),
   OPERATOR_UPGRADED(
       "OperatorUpgraded",
       Category.REVISION,

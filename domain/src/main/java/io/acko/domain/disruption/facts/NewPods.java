@@ -61,7 +61,7 @@ public final class NewPods {
     flushDelay = FlushTiming.longestDelay(observed.resource().desiredAndAppliedSpecs());
     List<FormedCluster> all = FormedCluster.allOf(observed);
     cluster = all.stream().filter(one -> all.size() == 1 && one.isFullyObserved()).findFirst();
-    stepSize = Math.max(1, lowestFactor(context) - 1);
+    stepSize = ScaleUpStep.size(lowestFactor(context));
     failed = pods.stream().filter(pod -> isNew(pod) && cannotJoin(pod)).toList();
   }
 

@@ -1,6 +1,7 @@
 package io.acko.adapters.cli.explain;
 
 import io.acko.adapters.ui.text.TextWriter;
+import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.ChangeImpact;
 import io.acko.domain.aerospike.parameter.ConfigParameter;
 import io.acko.domain.aerospike.parameter.ParameterDefault;
@@ -136,6 +137,9 @@ final class ParameterPrinter {
   }
 
   private static String live(ConfigParameter parameter) {
+    if (parameter.name().equals(ServerConfig.MIN_CLUSTER_SIZE)) {
+      return "applied without restarting pods; unless you set it, the operator calculates it for a cluster with data on PVCs";
+    }
     String how =
         parameter.mutability() == ParameterMutability.DYNAMIC_WITH_BACKING
             ? "dynamic if the namespace is backed by files or devices, otherwise static"

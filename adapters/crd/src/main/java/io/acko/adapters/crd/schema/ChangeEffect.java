@@ -7,9 +7,9 @@ import java.util.Locale;
 public enum ChangeEffect implements ApiEnum {
   LIVE("applied without restarting pods"),
   RESTART("causes a rolling restart, with safety checks before each pod"),
-  SIZE("adds pods immediately; removes them one at a time, with safety checks"),
+  SIZE("adds pods in steps; removes them one at a time, with safety checks"),
   HIBERNATION("stops all pods and keeps their PVCs, or starts them again with their data"),
-  RACKS("adds a rack immediately; removes a rack one pod at a time, with safety checks"),
+  RACKS("adds a rack in steps; removes a rack one pod at a time, with safety checks"),
   PARAMETER("depends on the parameter; see for example: acko explain namespaces.default-ttl"),
   NEXT_POD("restarts no pods; takes effect when a pod is next recreated"),
   NEW_PVC("applies to new PVCs only; existing PVCs and their data are unchanged"),

@@ -47,7 +47,8 @@ import tools.jackson.databind.JsonNode;
 public record AerospikeClusterSpec(
     @JsonPropertyDescription(
             "Total number of Aerospike pods across all racks, 1 to 8. If unset or 0, the "
-                + "template's size is used. A scale-down removes one pod at a time. A "
+                + "template's size is used. A cluster with records gets fewer new pods at a time "
+                + "than it has replicas. A scale-down removes one pod at a time. A "
                 + "HorizontalPodAutoscaler needs a value above 0; kubectl scale sets it.")
         @SpecReplicas
         // The API server cannot serve the scale subresource of a resource without this field.

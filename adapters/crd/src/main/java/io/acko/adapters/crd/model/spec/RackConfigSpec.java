@@ -51,7 +51,8 @@ record RackConfigSpec(
         @Nullable JsonNode scaleDownBatchSize,
     @JsonPropertyDescription(
             "Number or percentage of a rack's pods that may be pending or failed without "
-                + "blocking a rolling restart. Defaults to 0.")
+                + "blocking a rolling restart or a change of the size. The safety checks then do "
+                + "not count their copies of the records. Defaults to 0.")
         @SchemaFrom(type = IntOrString.class)
         @Nullable JsonNode maxIgnorablePods,
     @JsonPropertyDescription(

@@ -21,7 +21,9 @@ record ServerContainerSpec(
     @JsonPropertyDescription("Security context of the Aerospike container.")
         @SchemaFrom(type = SecurityContext.class)
         @Nullable JsonNode securityContext,
-    @JsonPropertyDescription("Timing of the startup probe. By default, a start has no time limit.")
+    @JsonPropertyDescription(
+            "Timing of the startup probe. By default, a start has no time limit. A wait for "
+                + "other servers never counts toward a limit.")
         @Nullable ProbeSpec startupProbe,
     @JsonPropertyDescription(
             "Timing of the readiness probe. By default, periodSeconds is 20 and "
