@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.failure.Reading;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +28,7 @@ public record MigrationReading(List<Member> members, Instant since) {
    * @param migrating the partitions that each of its namespaces has left to send or receive
    * @param recordsSent the records that its migrations have sent. A large partition can take
    *     minutes, during which only this count shows progress
+   * @param paused whether its settings stop migrations. The end of a pause starts a new reading
    */
   public record Member(
       String pod,
@@ -34,7 +36,8 @@ public record MigrationReading(List<Member> members, Instant since) {
       Reading<Boolean> allowed,
       Reading<Long> remaining,
       Reading<List<Reading<Long>>> migrating,
-      long recordsSent) {}
+      long recordsSent,
+      boolean paused) {}
 
   /** Returns the previous reading if nothing has changed, and otherwise a new reading. */
   public static MigrationReading after(
@@ -69,6 +72,7 @@ public record MigrationReading(List<Member> members, Instant since) {
             .map(all -> all.values().stream().map(one -> one.partitions().migrating()).toList()),
         node.service().statistics().values().stream()
             .mapToLong(all -> all.getOrDefault(ServiceStatistic.MIGRATED_RECORDS, 0L))
-            .sum());
+            .sum(),
+        MigrationRequest.isPaused(node.service().config()));
   }
 }

@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ScaleUpStepTest {
   private static final String REMAINING = "statistics/migrate_partitions_remaining";
@@ -106,6 +107,41 @@ class ScaleUpStepTest {
       assertThat(replicas(cluster)).containsExactly(4);
       assertThat(replicas(cluster.later(Duration.ofSeconds(20)))).containsExactly(4);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "migrate-threads",
+        "migrate-max-num-incoming",
+        "migrate-threads migrate-max-num-incoming"
+      })
+  void pausedMigrationsAreNoStall(String settings) {
+    TestCluster cluster = filling();
+    List.of(settings.split(" ")).forEach(name -> cluster.reporting("service/" + name, "0"));
+    assertThat(replicas(cluster.later(Duration.ofHours(1)))).containsExactly(4);
+
+    assertThat(replicas(cluster.reporting(REMAINING, "0"))).containsExactly(4);
+    assertThat(replicas(cluster.later(FLUSH))).containsExactly(5);
+  }
+
+  @Test
+  void timeOfAPauseDoesNotCountTowardsAStall() {
+    TestCluster cluster = filling().reporting("service/migrate-threads", "0");
+    assertThat(replicas(cluster.later(Duration.ofHours(1)))).containsExactly(4);
+
+    assertThat(replicas(cluster.reporting("service/migrate-threads", "1"))).containsExactly(4);
+    assertThat(replicas(cluster.later(Duration.ofSeconds(30)))).containsExactly(5);
+  }
+
+  @Test
+  void holdForAnAbsentPodDoesNotDelayTheNextPod() {
+    TestCluster cluster = filling();
+    cluster.pod("demo-0-1").down("crashed");
+    cluster.joined("D").reporting(REMAINING, "9");
+    cluster.reporting("service/migrate-threads", "0");
+    cluster.reporting("service/migrate-max-num-incoming", "0").reconcile();
+    assertThat(replicas(cluster.later(Duration.ofSeconds(30)))).containsExactly(5);
   }
 
   @Test

@@ -98,6 +98,12 @@ public record MigrationRequest(int value) {
         && config.has(RunningConfig.SERVICE, THREADS, "0");
   }
 
+  /** Returns whether a hold or an administrator keeps a server from sending or receiving. */
+  public static boolean isPaused(RunningConfig config) {
+    return config.has(RunningConfig.SERVICE, INCOMING, "0")
+        || config.has(RunningConfig.SERVICE, THREADS, "0");
+  }
+
   /** Returns the cluster size that ends the requested hold; empty for any other request. */
   public Optional<Integer> fullSize() {
     return value > HOLD_BASE ? Optional.of(value - HOLD_BASE) : Optional.empty();

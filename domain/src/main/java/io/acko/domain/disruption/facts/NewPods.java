@@ -1,6 +1,7 @@
 package io.acko.domain.disruption.facts;
 
 import io.acko.domain.aerospike.config.FlushTiming;
+import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.disruption.records.FormedCluster;
 import io.acko.domain.observation.MigrationReading;
 import io.acko.domain.observation.ObservedCluster;
@@ -108,7 +109,19 @@ public final class NewPods {
   private boolean isSettled() {
     return cluster.isPresent()
         && isUnchangedFor(flushDelay)
-        && (cluster.get().hasFinishedMigrations() || isUnchangedFor(StalledMigrations.NO_PROGRESS));
+        && (cluster.get().hasFinishedMigrations()
+            || (isUnchangedFor(StalledMigrations.NO_PROGRESS) && !isPausedByHand(cluster.get())));
+  }
+
+  /**
+   * A pause is no stall. Another pod would not end it, and all new pods would be filled together
+   * afterwards. A hold for an absent pod is different, because a new pod can end that hold.
+   */
+  private boolean isPausedByHand(FormedCluster members) {
+    boolean lacksPod = !context.operatorState().disruption().lostNodes().isEmpty();
+    return members.nodes().values().stream()
+        .filter(node -> !(lacksPod && node.holdsMigrations()))
+        .anyMatch(node -> MigrationRequest.isPaused(node.service().config()));
   }
 
   /**
