@@ -20,6 +20,7 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.observation.TemplateResolution;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.plan.Manifest;
@@ -242,7 +243,15 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
    */
   private static boolean hasNeverServed(ObservedCluster observed) {
     return !observed.resource().hasEverFormed()
-        && observed.pods().stream().noneMatch(ObservedPod::isServerReady);
+        && observed.pods().stream().noneMatch(ObservedPod::isServerReady)
+        && !listsMembersWithData(observed);
+  }
+
+  /** The ConfigMaps show that a cluster has formed, even if its status was lost. */
+  private static boolean listsMembersWithData(ObservedCluster observed) {
+    return RackTopology.of(observed).statefulSets().stream()
+        .anyMatch(
+            set -> observed.configMapEntry(set.id(), StartupFiles.MEMBERS_HAVE_DATA).isPresent());
   }
 
   /**

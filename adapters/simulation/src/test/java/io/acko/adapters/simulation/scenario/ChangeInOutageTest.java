@@ -47,6 +47,23 @@ class ChangeInOutageTest {
     assertThat(cluster.records().lost()).isZero();
   }
 
+  @Test
+  @Tag("full")
+  void anUnschedulableChangeKeepsWaitingWhenTheStatusIsLostInAnOutage() {
+    start();
+    cluster.set("spec.podSpec.nodeSelector.zone", NodeCapacity.EMPTY_ZONE).advance(WHILE);
+    for (StoredObject pod : cluster.env().user().pods()) {
+      cluster.env().kubernetes().crash(pod.key(), Duration.ofSeconds(40));
+    }
+    cluster.advance(Duration.ofSeconds(5));
+
+    cluster.env().user().wipeStatus();
+    cluster.advance(WHILE);
+
+    assertWaits(Reason.CHANGE_UNSCHEDULABLE);
+    cluster.set("spec.podSpec.nodeSelector", null).awaitReady();
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   @Tag("full")
