@@ -201,6 +201,16 @@ class ScaleUpStepTest {
   }
 
   @Test
+  void silentServerThatCannotJoinHoldsUpOnlyItsRack() {
+    TestCluster cluster = TestCluster.stable(racks(4, 2)).withUnappliedSpec(racks(8, 2));
+    cluster.reconcile();
+    cluster.addPod("demo-1-2", 1, "0").waitingSilently().createdAt(cluster.now());
+    assertThat(replicas(cluster)).containsExactly(3, 2);
+    assertThat(replicas(cluster.later(Duration.ofSeconds(59)))).containsExactly(3, 2);
+    assertThat(replicas(cluster.later(Duration.ofSeconds(2)))).containsExactly(3, 3);
+  }
+
+  @Test
   void podThatIsOnlySlowHoldsUpEveryRack() {
     TestCluster cluster = TestCluster.stable(racks(4, 2)).withUnappliedSpec(racks(8, 2));
     cluster.reconcile();

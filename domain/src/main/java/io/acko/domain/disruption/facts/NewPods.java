@@ -6,6 +6,7 @@ import io.acko.domain.disruption.records.FormedCluster;
 import io.acko.domain.observation.MigrationReading;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.WaitingServers;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.ReplicationFactors;
 import io.acko.domain.state.topology.PendingPods;
@@ -186,6 +187,7 @@ public final class NewPods {
     PodFacts.Membership membership = context.facts(name).membership();
     return membership != PodFacts.Membership.MEMBER
         && (hasProblem(name)
+            || hasWaitedInVain(name)
             || membership == PodFacts.Membership.ORPHAN
             || membership == PodFacts.Membership.ISOLATED)
         && pod.get()
@@ -194,6 +196,14 @@ public final class NewPods {
             .isEmpty()
         // A server that has crashed in the cluster is about to be restarted.
         && (!pod.get().hasRunServer() || isUnchangedFor(PendingPods.NORMAL_WAIT));
+  }
+
+  /** One of the {@link WaitingServers} cannot report that it is an orphan or cut off. */
+  private boolean hasWaitedInVain(String pod) {
+    Instant since = observed.aerospike().service().waitingSince().get(pod);
+    return since != null
+        && !context.now().isBefore(since.plus(PendingPods.NORMAL_WAIT))
+        && !observed.servers().isEmpty();
   }
 
   private boolean hasProblem(String pod) {
