@@ -1963,7 +1963,8 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                       startupProbe:
                         description: "Timing of the startup probe. By default, a start\
-                          \ has no time limit."
+                          \ has no time limit. A wait for other servers never counts\
+                          \ toward a limit."
                         properties:
                           failureThreshold:
                             description: "Consecutive failures after which the kubelet\
@@ -4239,8 +4240,9 @@ spec:
                     - type: "integer"
                     - type: "string"
                     description: "Number or percentage of a rack's pods that may be\
-                      \ pending or failed without blocking a rolling restart. Defaults\
-                      \ to 0."
+                      \ pending or failed without blocking a rolling restart or a\
+                      \ change of the size. The safety checks then do not count their\
+                      \ copies of the records. Defaults to 0."
                     x-kubernetes-int-or-string: true
                   namespaces:
                     description: "Rack-aware namespaces. Accepted for compatibility\
@@ -5356,9 +5358,10 @@ spec:
               size:
                 default: 0
                 description: "Total number of Aerospike pods across all racks, 1 to\
-                  \ 8. If unset or 0, the template's size is used. A scale-down removes\
-                  \ one pod at a time. A HorizontalPodAutoscaler needs a value above\
-                  \ 0; kubectl scale sets it."
+                  \ 8. If unset or 0, the template's size is used. A cluster with\
+                  \ records gets fewer new pods at a time than it has replicas. A\
+                  \ scale-down removes one pod at a time. A HorizontalPodAutoscaler\
+                  \ needs a value above 0; kubectl scale sets it."
                 format: "int32"
                 maximum: 8.0
                 minimum: 0.0
@@ -5830,7 +5833,7 @@ spec:
                 \ set spec.size to a value from 1 to 8"
               rule: "has(self.templateRef) || (has(self.size) && self.size >= 1)"
             - message: "spec.image is empty and spec.templateRef is not set: set spec.image,\
-                \ for example to docker.io/library/aerospike:ce-8.1.2.5"
+                \ for example to docker.io/library/aerospike:ce-8.2.0.2"
               rule: "has(self.templateRef) || (has(self.image) && self.image != '')"
             - fieldPath: ".storage"
               message: "deleteLocalStorageOnRestart is true but localStorageClasses\

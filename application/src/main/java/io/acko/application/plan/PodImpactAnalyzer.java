@@ -2,8 +2,8 @@ package io.acko.application.plan;
 
 import io.acko.domain.aerospike.diff.ChangeImpact;
 import io.acko.domain.aerospike.diff.ConfigChangeSet;
+import io.acko.domain.disruption.facts.NewPods;
 import io.acko.domain.disruption.facts.RefillRequest;
-import io.acko.domain.disruption.facts.ScaleUpStep;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
@@ -89,7 +89,7 @@ public record PodImpactAnalyzer(
     long added =
         observed.names().pods(desired).stream().filter(pod -> !present.contains(pod)).count();
     int size =
-        ScaleUpStep.size(
+        NewPods.stepSize(
             Stream.of(observed.spec(), desired)
                 .flatMap(spec -> ReplicationFactors.of(spec).byNamespace().values().stream())
                 .min(Integer::compare)

@@ -63,8 +63,13 @@ public final class NewPods {
     flushDelay = FlushTiming.longestDelay(observed.resource().desiredAndAppliedSpecs());
     List<FormedCluster> all = FormedCluster.allOf(observed);
     cluster = all.stream().filter(one -> all.size() == 1 && one.isFullyObserved()).findFirst();
-    stepSize = ScaleUpStep.size(lowestFactor(context));
+    stepSize = stepSize(lowestFactor(context));
     failed = pods.stream().filter(pod -> isNew(pod) && cannotJoin(pod)).toList();
+  }
+
+  /** Returns how many pods a step adds to a cluster with records and this replication factor. */
+  public static int stepSize(int lowestFactor) {
+    return Math.max(1, lowestFactor - 1);
   }
 
   /** Returns how many pods may be added now. */

@@ -66,11 +66,6 @@ public record ScaleUpStep(List<Integer> replicas, Optional<NewPods.Wait> awaited
         allowed > 0 || growing.isEmpty() ? Optional.empty() : Optional.of(earlier.awaited()));
   }
 
-  /** Returns how many pods a step adds to a cluster with records and this replication factor. */
-  public static int size(int lowestFactor) {
-    return Math.max(1, lowestFactor - 1);
-  }
-
   /** Returns whether a rack gets more pods now. */
   public static boolean isDue(SafetyContext context) {
     List<Rack> racks = context.spec().racks();
