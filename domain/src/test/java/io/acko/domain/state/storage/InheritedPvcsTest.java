@@ -12,6 +12,7 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.status.ClusterStatus;
 import io.acko.domain.status.Problem;
@@ -76,7 +77,10 @@ class InheritedPvcsTest {
   void implicitRackCountsTowardsTheLimitOfEightNodes() {
     TestCluster cluster = recreated(spec(6, "1"), pvcsOf(spec(6, "0")));
 
-    assertThat(createdReplicas(cluster)).isEqualTo(Map.of("demo-0", 6, "demo-1", 2));
+    assertThat(createdReplicas(cluster)).isEqualTo(Map.of("demo-0", 6, "demo-1", 1));
+    assertThat(ScaleUpCalculator.replicas(cluster.observed()))
+        .as("after all steps")
+        .containsExactly(2);
   }
 
   @Test
