@@ -132,6 +132,24 @@ public record ObservedCluster(
     return node(pod).flatMap(info -> info.membership().key());
   }
 
+  /**
+   * Returns whether every cluster that a server reports consists of servers that respond. Otherwise
+   * a server that the operator cannot reach is a member.
+   */
+  public boolean allMembersRespond() {
+    List<AerospikeNodeInfo> nodes =
+        pods().stream().flatMap(pod -> node(pod.name()).known().stream()).toList();
+    return nodes.stream()
+        .allMatch(
+            one -> {
+              long responding =
+                  nodes.stream()
+                      .filter(other -> other.membership().key().equals(one.membership().key()))
+                      .count();
+              return one.membership().size().map(size -> size <= responding).is(true);
+            });
+  }
+
   /** Returns the endpoints of the servers that serve requests. */
   public List<AerospikeEndpoint> servers() {
     return pods().stream()

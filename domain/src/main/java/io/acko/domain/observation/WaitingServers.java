@@ -13,7 +13,7 @@ import java.util.Optional;
  * <p>From version 8.2 on, a server listens on its ports, but responds to no request until it has
  * been in a cluster ({@code service.c:501}, {@code smd.c:911}). A server that waits for its {@code
  * min-cluster-size} therefore looks like one that hangs or has not started. But a server that hangs
- * has been a member, and a server that still loads its records refuses connections.
+ * is or has been a member, and a server that still loads its records refuses connections.
  *
  * <p>{@link #isWaiting} does not consider the version, because an image's tag need not show it, and
  * the server cannot be asked. A starting server that the operator cannot reach looks the same, so
@@ -48,7 +48,8 @@ public final class WaitingServers {
             .pod(name)
             .filter(pod -> pod.server() == ServerContainerState.RUNNING && !pod.terminating())
             .filter(pod -> !hasBeenMember(observed.storedState().disruption(), pod))
-            .isPresent();
+            .isPresent()
+        && observed.allMembersRespond();
   }
 
   /** Returns whether the pod's server has loaded its records: it responds, or it waits. */

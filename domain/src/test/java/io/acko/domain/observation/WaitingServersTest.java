@@ -42,6 +42,17 @@ class WaitingServersTest {
   }
 
   @Test
+  void silentServerThatTheOthersCountAsAMemberIsNotWaiting() {
+    cluster.reconcile();
+    cluster.pod(FIRST).waitingSilently();
+    assertThat(WaitingServers.isWaiting(cluster.observed(), FIRST)).isFalse();
+
+    cluster.reporting("statistics/cluster_size", "2");
+
+    assertThat(WaitingServers.isWaiting(cluster.observed(), FIRST)).isTrue();
+  }
+
+  @Test
   void outageIsReportedAlthoughNoServerResponds() {
     leaveOneWaitingServer();
 

@@ -3,7 +3,6 @@ package io.acko.domain.disruption.facts;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedPod;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -49,28 +48,8 @@ public final class KillLoops {
       return OrphanNodes.hasNeverJoined(response.get())
           && !OrphanNodes.hasLostCluster(response.get());
     }
-    return allMembersRespond(context)
+    return context.observed().allMembersRespond()
         && (hasClosedPort(context, pod) || silentServersLackMinimum(context, pod));
-  }
-
-  /**
-   * Returns whether every cluster that a server reports consists of servers that respond. Otherwise
-   * a server that the operator cannot reach is a member.
-   */
-  private static boolean allMembersRespond(SafetyContext context) {
-    List<AerospikeNodeInfo> nodes =
-        context.observed().pods().stream()
-            .flatMap(pod -> context.node(pod.name()).known().stream())
-            .toList();
-    return nodes.stream()
-        .allMatch(
-            node -> {
-              long responding =
-                  nodes.stream()
-                      .filter(other -> other.membership().key().equals(node.membership().key()))
-                      .count();
-              return node.membership().size().map(size -> size <= responding).is(true);
-            });
   }
 
   /** A server opens its port when it has loaded its data. */
