@@ -111,7 +111,18 @@ class EditWithFailureTest {
     // removed, and neither can the Pending pods with lower ordinals.
     List<String> passedOver = List.of("demo-0-3", "demo-0-4", "demo-0-6");
     passedOver.forEach(pod -> kubernetes.setSchedulable(pod, false));
-    cluster.edit(spec -> spec.size(7)).await(() -> server("demo-0-5").isPresent());
+    cluster.edit(spec -> spec.size(7));
+    // Release 0.2.0 created all new pods at once, and an upgrade can find such a cluster.
+    ObjectKey statefulSet =
+        env.user().pods().getFirst().key().sibling(Kinds.STATEFUL_SET, "demo-0");
+    kubernetes
+        .store()
+        .edit(
+            StoreWriter.USER,
+            statefulSet,
+            WriteCondition.ANY,
+            set -> set.with("spec", set.map("spec").with("replicas", JsonValue.of(7))));
+    cluster.await(() -> server("demo-0-5").isPresent());
     passedOver.forEach(pod -> kubernetes.setSchedulable(pod, true));
     cluster.advance(WHILE.multipliedBy(2));
 
