@@ -9,10 +9,14 @@ import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.state.topology.SurplusRecords;
 import io.acko.domain.status.DeleteHistory;
+import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.KnownDeletes;
+import io.acko.domain.status.NamespaceHistory;
 import io.acko.domain.status.Reason;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -231,6 +235,30 @@ class DeleteTrackerTest {
 
     assertThat(report()).isEmpty();
     assertThat(marked()).isEqualTo(pods("0 2"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void refilledPodIsReportedOnlyIfItHasCrashedSince(boolean hasCrashed) {
+    delete("demo-0-0", 1);
+    DisruptionState state = cluster.operatorState().disruption();
+    NamespaceHistory refilled =
+        state
+            .namespaces()
+            .get("test")
+            .withEachStore((pod, store) -> pod.equals(POD) ? store.asEmptied() : store);
+    cluster.operatorState(
+        cluster
+            .operatorState()
+            .withDisruption(_ -> state.withNamespaces(new TreeMap<>(Map.of("test", refilled)))));
+
+    cluster.addPod(POD, 0, "A1");
+    if (hasCrashed) {
+      cluster.pod(POD).restartContainer();
+    }
+    join();
+
+    assertThat(report().isPresent()).isEqualTo(hasCrashed);
   }
 
   @ParameterizedTest

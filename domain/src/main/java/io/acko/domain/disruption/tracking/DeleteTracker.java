@@ -254,7 +254,9 @@ final class DeleteTracker {
       stores.put(name, presentStore(name));
     } else if (!servers.containsKey(name)) {
       stores.remove(name);
-    } else if (inspect(name, store).mayHaveBeenLoaded() && !hasOnlyStartedEmpty(name)) {
+    } else if ((inspect(name, store).mayHaveBeenLoaded()
+            || wasRestartedAfterRefill(pod.get(), store))
+        && !hasOnlyStartedEmpty(name)) {
       started.add(name);
       stores.put(name, presentStore(name));
     } else if (hasCountedDeletes && hasServedUnobserved(name)) {
@@ -262,6 +264,16 @@ final class DeleteTracker {
     } else {
       stores.remove(name);
     }
+  }
+
+  /**
+   * An emptied store proves an empty start only for the first server of the new pod. That server
+   * can receive records and crash before the operator has recorded it.
+   */
+  private static boolean wasRestartedAfterRefill(ObservedPod pod, Store store) {
+    return store.emptied()
+        && !pod.uid().equals(store.server().pod())
+        && pod.containers().restarts() > 0;
   }
 
   /** Returns whether the pod has the PVCs of the store, but uses another file on them, or none. */

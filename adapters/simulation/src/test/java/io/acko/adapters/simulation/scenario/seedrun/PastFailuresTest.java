@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PastFailuresTest {
   @ParameterizedTest(name = "{1} {2}: {0}")
   @CsvSource({
+    "a refilled pod crashes before the operator has recorded it, deletes, 731588",
     "a limit is raised twice during a rollout, routine, 25",
     "the principal refuses the first recluster for a lower factor, short, 1457",
     "a batch restarts while a lower factor waits, durability, 961",
