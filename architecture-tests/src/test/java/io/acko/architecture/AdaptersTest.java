@@ -43,7 +43,7 @@ class AdaptersTest {
           "cli",
           Set.of("plan"),
           "simulation",
-          Set.of("queue", "reconcile"),
+          Set.of("pod..", "queue", "reconcile"),
           "wiring",
           Set.of("observer"));
 

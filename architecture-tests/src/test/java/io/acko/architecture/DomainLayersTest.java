@@ -30,6 +30,7 @@ class DomainLayersTest {
           "capacity",
           "disruption",
           "admission",
+          "pod",
           "manifest",
           "policy",
           "reconcile",

@@ -6,6 +6,7 @@ import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
 import io.acko.adapters.simulation.kubernetes.FileLocks;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.pod.ServerPodSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -24,7 +24,10 @@ import io.acko.adapters.simulation.kubernetes.RefillContainer;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.adapters.simulation.pod.PodServers;
+import io.acko.adapters.simulation.pod.PodServers.Running;
+import io.acko.adapters.simulation.pod.ServerPodSpec;
+import io.acko.adapters.simulation.pod.SimulatedAgents;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ServerProbes;
@@ -38,7 +41,6 @@ import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.observation.WaitingServers;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -54,12 +56,6 @@ import java.util.regex.Pattern;
 
 /** Runs a simulated Aerospike server in each pod of the simulated Kubernetes cluster. */
 public final class SimulatedAerospike implements StoreChange.Listener {
-  /**
-   * An annotation with which a scenario lets a PVC lead to the directory of another PVC, as two
-   * hand-made NFS volumes can. The value is the UID of the other PVC.
-   */
-  public static final String SAME_DIRECTORY_AS = "simulation/same-directory-as";
-
   private static final Duration FASTEST_STOP = Duration.ofMillis(100);
   private static final Duration FOR_EVER = Duration.ofSeconds(Long.MAX_VALUE);
   private static final Duration SLOWEST_STOP = Duration.ofMillis(300);
@@ -77,8 +73,9 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private final Mesh mesh;
   private final ProjectedFiles files;
 
-  /** The servers by pod UID. */
-  private final TreeMap<String, Running> running = new TreeMap<>();
+  private final PodServers servers = new PodServers();
+  private final SimulatedAgents agents;
+  private final MigrationAgents migrations;
 
   /**
    * The pods whose start script waits for the members, by UID. The value is the IP that identifies
@@ -104,20 +101,12 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   /** The decision about surplus records in the present run of a start script, by pod UID. */
   private final TreeMap<String, SurplusGate.Decision> decisions = new TreeMap<>();
 
-  private final List<AgentPod> agentPods = new ArrayList<>();
   private final InProcessAerospikeNodes nodes = new InProcessAerospikeNodes(this::reach);
 
   private Function<StoredObject, Duration> queue = _ -> Duration.ZERO;
   private Function<String, HostEnvironment> setHosts = _ -> HostEnvironment.GOOD;
   private long delayedQueries;
-  private boolean ignoresImageVersion;
   private BiConsumer<StoredObject, ContainerExit> failStart = (_, _) -> {};
-
-  /** A running server and its info handler. */
-  private record Running(ObjectKey pod, Server server, InfoHandler handler) {}
-
-  /** The pod of a server with a migration agent. The server can outlive the pod. */
-  private record AgentPod(Server server, StoredObject pod) {}
 
   /** Creates a simulation with few partitions, for speed. */
   public SimulatedAerospike(SimulationEngine engine, ObjectStore store) {
@@ -132,6 +121,8 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     this.headers = new HeaderKeys(mesh);
     this.surplus = new SurplusGate(mesh, headers);
     this.files = new ProjectedFiles(engine);
+    this.agents = new SimulatedAgents(engine, store, mesh, servers, files);
+    this.migrations = new MigrationAgents(engine, mesh, files, agents);
     store.listen(files);
     store.listen(this);
   }
@@ -143,8 +134,12 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   }
 
   private DataFileLocks locks() {
-    return new DataFileLocks(
-        store, () -> agentPods.stream().map(AgentPod::server).filter(Server::isRunning), headers);
+    return new DataFileLocks(store, servers::lockHolders, headers);
+  }
+
+  /** Returns the agents of all pods. */
+  public SimulatedAgents agents() {
+    return agents;
   }
 
   /** Selects the servers that accept connections but never respond. */
@@ -154,24 +149,12 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   /** Lets every server wait silently as version 8.2 does, whatever version its image names. */
   public void waitSilently() {
-    ignoresImageVersion = true;
+    servers.waitSilently();
   }
 
   /** Returns whether the pod's server listens, but is one of the {@link WaitingServers}. */
   public boolean isSilent(StoredObject pod) {
-    return server(pod.key()).filter(this::isSilent).isPresent();
-  }
-
-  private boolean isSilent(Server server) {
-    return server.isOpen()
-        && server.clusterView().clusterGeneration() == 0
-        && waitsSilently(server);
-  }
-
-  private boolean waitsSilently(Server server) {
-    return ignoresImageVersion
-        || WaitingServers.occurIn(
-            ServerVersion.parse(server.startParameters().build()).orElseThrow());
+    return server(pod.key()).filter(servers::isSilent).isPresent();
   }
 
   /** Sets how long requests to each pod's server are queued. */
@@ -394,7 +377,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   private Optional<Running> process(ObjectKey pod) {
     mesh.advance(now());
-    return store.get(pod).map(found -> running.get(found.uid().text()));
+    return store.get(pod).flatMap(servers::of);
   }
 
   /** Returns client access through a pod's server, or empty if it accepts no clients. */
@@ -405,7 +388,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   /** Returns the response to an info command, or empty if the server does not respond. */
   public Optional<String> info(ObjectKey pod, String command) {
     Optional<Running> open =
-        process(pod).filter(found -> found.server().isOpen() && !isSilent(found.server()));
+        process(pod).filter(found -> found.server().isOpen() && !servers.isSilent(found.server()));
     return store
         .get(pod)
         .map(queue)
@@ -459,7 +442,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
       if (!change.before().terminating()) {
         terminate(pod);
       }
-    } else if (!running.containsKey(pod.uid().text()) && !waiting.containsKey(pod.uid().text())) {
+    } else if (servers.of(pod).isEmpty() && !waiting.containsKey(pod.uid().text())) {
       runStartScript(pod);
     }
   }
@@ -563,20 +546,18 @@ public final class SimulatedAerospike implements StoreChange.Listener {
               });
       Server server = mesh.start(order, now());
       InfoHandler handler = new InfoHandler(mesh, server, Connections.NONE);
-      running.put(pod.uid().text(), new Running(pod.key(), server, handler));
+      servers.add(pod, new Running(pod.key(), server, handler));
       if (new ServerPodSpec(store, pod).hasVariable(SurplusScript.VARIABLE)) {
         surplus.watch(server);
       }
-      if (waitsSilently(server) && new ServerPodSpec(store, pod).awaitsResponse()) {
+      if (servers.waitsSilently(server) && new ServerPodSpec(store, pod).awaitsResponse()) {
         awaitResponse(pod, server, new SettingsWatch(conf.get()), startsUnfilled);
       }
       if (new ServerPodSpec(store, pod).hasMigrationAgent()) {
-        agentPods.removeIf(one -> !one.server().isRunning());
-        agentPods.add(new AgentPod(server, pod));
-        MeshAgentServer own = new MeshAgentServer(mesh, server);
-        own.run(new SimulatedMigrationAgent(own, () -> maxHold(server)));
+        servers.lockFilesOf(server);
+        migrations.watch(pod, server);
         if (unfilled.containsKey(pod.uid().text())) {
-          awaitFill(pod, own);
+          awaitFill(pod, new MeshAgentServer(mesh, server));
         }
       }
     }
@@ -645,24 +626,10 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private void terminate(StoredObject pod) {
     Runnable sigterm =
         () -> engine.after(random.between(FASTEST_STOP, SLOWEST_STOP), () -> stop(pod));
-    Running process = running.get(pod.uid().text());
-    if (process != null && new ServerPodSpec(store, pod).hasMigrationAgent()) {
-      MeshAgentServer leaving = new MeshAgentServer(mesh(), process.server());
-      runHook(
-          new PreStopHook(leaving, leaving.peers(), files.migrationHold(pod, engine.now())),
-          sigterm);
-    } else {
-      sigterm.run();
-    }
-  }
-
-  private void runHook(PreStopHook hook, Runnable then) {
-    mesh.advance(now());
-    if (hook.poll()) {
-      then.run();
-    } else {
-      engine.after(PreStopHook.POLL_INTERVAL, () -> runHook(hook, then));
-    }
+    servers
+        .of(pod)
+        .filter(_ -> hasStartScript(pod))
+        .ifPresentOrElse(process -> migrations.leave(pod, process.server(), sigterm), sigterm);
   }
 
   /**
@@ -670,12 +637,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
    * means no deadline.
    */
   public Optional<Duration> maxHold(Server server) {
-    Instant time = Instant.ofEpochMilli(mesh.time().now());
-    return agentPods.stream()
-        .filter(one -> one.server() == server)
-        .findFirst()
-        .map(one -> files.migrationHold(one.pod(), time))
-        .orElse(Optional.of(Duration.ZERO));
+    return migrations.maxHold(server);
   }
 
   /** Kills a pod's server without updating the pod. */
@@ -683,13 +645,13 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     store.get(pod).ifPresent(found -> waiting.replace(found.uid().text(), ""));
     store
         .get(pod)
-        .map(found -> running.get(found.uid().text()))
+        .flatMap(servers::of)
         .ifPresent(found -> mesh.stop(found.server(), /* cleanly= */ false, now()));
   }
 
   /** Keeps a pod's server running for this long, even if the pod is deleted. */
   public void outlive(StoredObject pod, Duration time) {
-    Running left = running.remove(pod.uid().text());
+    Running left = servers.remove(pod).orElse(null);
     if (left != null) {
       engine.after(
           time,
@@ -709,7 +671,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private void stop(StoredObject pod, boolean isOrderly) {
     waiting.remove(pod.uid().text());
     decisions.remove(pod.uid().text());
-    Running ended = running.remove(pod.uid().text());
+    Running ended = servers.remove(pod).orElse(null);
     if (ended != null) {
       mesh.advance(now());
       surplus.update(ended.server());
@@ -728,12 +690,12 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     if (pod.isEmpty()) {
       return new Reading.Unknown<>(AerospikeEndpoint.CONNECTION_REFUSED);
     }
-    Running asked = running.get(pod.get().uid().text());
+    Running asked = servers.of(pod.get()).orElse(null);
     Duration waits = queue.apply(pod.get());
     if (waits.isPositive()) {
       delayedQueries++;
     }
-    return asked == null || isSilent(asked.server()) || waits.compareTo(within) > 0
+    return asked == null || servers.isSilent(asked.server()) || waits.compareTo(within) > 0
         ? new Reading.Unknown<>(AerospikeEndpoint.timeout(within))
         : new Reading.Known<>(command -> asked.handler().answerLate(command, now(), waits));
   }
@@ -741,7 +703,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   /** Returns the pod at an address if its server is listening. */
   private Optional<StoredObject> listening(AerospikeEndpoint node) {
     mesh.advance(now());
-    for (Running process : running.values()) {
+    for (Running process : servers.all().toList()) {
       ServerStartParameters order = process.server().startParameters();
       if (order.address().equals(node.host())
           && order.port() == node.port()

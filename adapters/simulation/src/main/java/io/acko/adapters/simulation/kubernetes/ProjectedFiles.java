@@ -34,16 +34,11 @@ public final class ProjectedFiles implements StoreChange.Listener {
   private final Map<String, NavigableMap<Instant, JsonObject>> configMaps = new TreeMap<>();
 
   /**
-   * The history of each pod's migration hold annotation, by pod UID and then by the time at which
-   * the pod can read the value. The time of a pod's first entry counts as the time at which its
-   * volumes were mounted.
+   * The history of each pod's annotations, by pod UID and then by the time at which the pod can
+   * read them. The time of a pod's first entry counts as the time at which its volumes were
+   * mounted.
    */
-  private final Map<String, NavigableMap<Instant, Optional<String>>> holdAnnotations =
-      new TreeMap<>();
-
-  /** The history of each pod's applied settings, with the same keys. */
-  private final Map<String, NavigableMap<Instant, Optional<String>>> settingsAnnotations =
-      new TreeMap<>();
+  private final Map<String, NavigableMap<Instant, JsonObject>> annotations = new TreeMap<>();
 
   /** When the pod's init containers last ran, by pod UID. Its files were current then. */
   private final Map<String, Instant> initializations = new TreeMap<>();
@@ -60,14 +55,10 @@ public final class ProjectedFiles implements StoreChange.Listener {
           .computeIfAbsent(object.key().toString(), _ -> new TreeMap<>())
           .put(engine.now(), object.body().map("data"));
     } else if (change.isOfDatabasePod() && !object.pod().node().isEmpty()) {
-      var history = holdAnnotations.computeIfAbsent(object.uid().text(), _ -> new TreeMap<>());
+      var history = annotations.computeIfAbsent(object.uid().text(), _ -> new TreeMap<>());
       history.put(
           history.isEmpty() ? engine.now() : engine.now().plus(ANNOTATION_DELAY),
-          object.annotation(ObjectNames.MIGRATION_HOLD));
-      settingsAnnotations
-          .computeIfAbsent(object.uid().text(), _ -> new TreeMap<>())
-          .put(
-              engine.now().plus(ANNOTATION_DELAY), object.annotation(ObjectNames.APPLIED_SETTINGS));
+          object.metadata().map("annotations"));
       PodState before = change.before().pod();
       if (before.configFiles().isEmpty() || before.nodeUnreachable()) {
         initializations.put(object.uid().text(), engine.now());
@@ -82,19 +73,27 @@ public final class ProjectedFiles implements StoreChange.Listener {
    * @param current the present data of the ConfigMap
    */
   public JsonObject atServerStart(StoredObject pod, JsonObject current) {
+    return configMap(pod, current, engine.now());
+  }
+
+  /** Like {@link #atServerStart}, at a time that is not later than now. */
+  public JsonObject configMap(StoredObject pod, JsonObject current, Instant time) {
     Instant initialized = initializations.get(pod.uid().text());
     if (initialized == null || pod.pod().configFiles().isEmpty()) {
       return current;
     }
-    Instant synced = Collections.max(List.of(initialized, lastSync(pod, engine.now())));
+    Instant synced = Collections.max(List.of(initialized, lastSync(pod, time)));
     return configMapAt(pod, synced).orElse(current);
   }
 
   /** Returns the content of the pod's file with the settings that the operator has applied. */
   public String appliedSettings(StoredObject pod) {
-    return valueAt(settingsAnnotations.get(pod.uid().text()), engine.now())
-        .flatMap(annotation -> annotation)
-        .orElse("");
+    return annotation(pod, ObjectNames.APPLIED_SETTINGS, engine.now()).orElse("");
+  }
+
+  /** Returns an annotation as the pod can read it at this time. */
+  public Optional<String> annotation(StoredObject pod, String name, Instant time) {
+    return valueAt(annotations.get(pod.uid().text()), time).flatMap(all -> all.text(name));
   }
 
   /**
@@ -103,7 +102,7 @@ public final class ProjectedFiles implements StoreChange.Listener {
    */
   public Optional<Duration> migrationHold(StoredObject pod, Instant time) {
     return migrationHold(
-        valueAt(holdAnnotations.get(pod.uid().text()), time).orElse(Optional.empty()).orElse(""),
+        annotation(pod, ObjectNames.MIGRATION_HOLD, time).orElse(""),
         () -> configMapEntry(pod, StartupFiles.MIGRATION_HOLD, time));
   }
 
@@ -121,13 +120,13 @@ public final class ProjectedFiles implements StoreChange.Listener {
 
   /** Returns an entry as it was at the pod's last sync, even if it has been removed since. */
   Optional<String> configMapEntry(StoredObject pod, String key, Instant time) {
-    return holdAnnotations.containsKey(pod.uid().text())
+    return annotations.containsKey(pod.uid().text())
         ? configMapAt(pod, lastSync(pod, time)).flatMap(data -> data.text(key))
         : Optional.empty();
   }
 
   private Instant lastSync(StoredObject pod, Instant time) {
-    Instant mounted = Objects.requireNonNull(holdAnnotations.get(pod.uid().text())).firstKey();
+    Instant mounted = Objects.requireNonNull(annotations.get(pod.uid().text())).firstKey();
     return time.minusMillis(Duration.between(mounted, time).toMillis() % SYNC_PERIOD.toMillis());
   }
 

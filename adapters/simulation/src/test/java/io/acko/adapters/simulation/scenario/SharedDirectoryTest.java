@@ -2,7 +2,6 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
@@ -10,6 +9,7 @@ import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.adapters.simulation.pod.ServerPodSpec;
 import io.acko.domain.Doc;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.status.Category;
@@ -98,7 +98,7 @@ class SharedDirectoryTest {
     JsonObject annotation =
         Doc.of(
             "{metadata: {annotations: {\"%s\": \"%s\"}}}"
-                .formatted(SimulatedAerospike.SAME_DIRECTORY_AS, uid));
+                .formatted(ServerPodSpec.SAME_DIRECTORY_AS, uid));
     ObjectStore store = cluster.env().kubernetes().store();
     var _ =
         store.edit(

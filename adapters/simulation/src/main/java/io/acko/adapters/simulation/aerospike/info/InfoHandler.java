@@ -61,6 +61,11 @@ public final class InfoHandler {
   /** Returns the response without its line ending. Errors are returned as text. */
   public String answer(String command, long now) {
     mesh.advance(now);
+    return answerNow(command);
+  }
+
+  /** Like {@link #answer}, at the time that the servers have reached. */
+  public String answerNow(String command) {
     return commands.answer(Command.parse(command));
   }
 }

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 public final class ClusterView {
   private List<NodeId> succession = List.of();
   private long key;
+  private long lastKey;
   private boolean member;
   private boolean integrity;
   private boolean migrateAllowed;
@@ -32,6 +33,11 @@ public final class ClusterView {
   /** Returns the cluster key, or {@code 0} without a cluster. */
   public String key() {
     return new NodeId(key).toString();
+  }
+
+  /** Returns the key of the last cluster, also after the node has given it up, or 0. */
+  long lastKey() {
+    return lastKey;
   }
 
   /** Returns the highest node id, or {@code 0} without a cluster. */
@@ -123,6 +129,7 @@ public final class ClusterView {
   void committed(List<NodeId> members, long newKey) {
     succession = members;
     key = newKey;
+    lastKey = newKey;
     clusterGeneration++;
     abandoned = false;
   }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /** The persistent storage of all simulated servers. */
 final class DiskStore {
   private final int partitions;
+  private final VolumeFiles files = new VolumeFiles();
 
   /** The data files that a server has created, whether or not it has written records to them. */
   private final TreeSet<VolumePath> created =
@@ -87,12 +88,38 @@ final class DiskStore {
       records += nodeNamespace.objects().all() - (int) nodeNamespace.bulk().records();
       server.namespaces().add(nodeNamespace);
       created.addAll(NamespaceStorage.of(server, namespace).paths());
+      ids(server.startParameters().mounts(), namespace)
+          .forEach(id -> files.createImage(id).open(namespace.name()));
     }
     return records;
   }
 
+  VolumeFiles files() {
+    return files;
+  }
+
+  /** Returns the files and devices of a namespace, with their shadows. */
+  private static Stream<String> ids(VolumeMounts mounts, ConfBlock namespace) {
+    return Stream.of("file", "device")
+        .flatMap(kind -> namespace.block("storage-engine").values(kind).stream())
+        .flatMap(fileAndShadow -> Stream.of(fileAndShadow.split(" ", -1)))
+        .map(path -> VolumeFiles.id(mounts, path));
+  }
+
+  /** Brings the cluster key in a server's headers up to date. */
+  void noteCluster(Server server) {
+    long key = server.clusterView().lastKey();
+    server.startParameters().conf().namespaces().stream()
+        .filter(_ -> key != 0)
+        .flatMap(namespace -> ids(server.startParameters().mounts(), namespace))
+        .flatMap(id -> files.image(id).stream())
+        .filter(image -> image.size() > 0)
+        .forEach(image -> image.noteCluster(key));
+  }
+
   /** Stores a stopping server's data. An unclean stop loses unflushed writes. */
   void store(Server server, boolean cleanly, long now) {
+    noteCluster(server);
     for (ConfBlock namespace : server.startParameters().conf().namespaces()) {
       Optional<NodeNamespace> nodeNamespace = server.nodeNamespace(namespace.name());
       if (nodeNamespace.isPresent() && ServerConf.isPersistent(namespace)) {
@@ -116,9 +143,15 @@ final class DiskStore {
   Optional<String> damagedPath(ServerConf conf, VolumeMounts mounts) {
     return conf.namespaces().stream()
         .map(namespace -> NamespaceStorage.of(mounts, namespace))
-        .filter(damaged::contains)
+        .filter(storage -> damaged.contains(storage) || hasForeignHeader(storage))
         .map(storage -> storage.paths().getFirst().path())
         .findFirst();
+  }
+
+  private boolean hasForeignHeader(NamespaceStorage storage) {
+    return storage.paths().stream()
+        .flatMap(path -> files.image(VolumeFiles.id(path.volume(), path.path())).stream())
+        .anyMatch(StorageImage::isForeign);
   }
 
   boolean hasHeader(String volume, String path) {
@@ -138,6 +171,7 @@ final class DiskStore {
   /** Erases an entire volume, including its system metadata. Returns the erased namespace data. */
   List<NodeNamespace> wipe(String volume) {
     created.removeIf(path -> path.isOn(volume));
+    files.wipe(volume);
     metadata.keySet().removeIf(path -> path.isOn(volume));
     return erase(storage -> storage.isOn(volume));
   }

@@ -126,6 +126,22 @@ public final class Mesh {
 
   /** Empties one data file or device on a volume. */
   public void empty(String volume, String path) {
+    files().image(VolumeFiles.id(volume, path)).ifPresent(StorageImage::truncate);
+    loseRecords(volume, path);
+  }
+
+  /** Returns what pods can read and write on the volumes. */
+  public VolumeFiles files() {
+    return diskStore.files();
+  }
+
+  /** Writes the key of a running server's cluster into its headers. Its stop does that too. */
+  public void noteCluster(Server server) {
+    diskStore.noteCluster(server);
+  }
+
+  /** Drops the records of a file or device whose header has been overwritten. */
+  public void loseRecords(String volume, String path) {
     List<NodeNamespace> data = diskStore.empty(volume, path);
     notifyListeners(listener -> listener.erased(volume, data));
   }
@@ -276,6 +292,7 @@ public final class Mesh {
 
   void notifyListeners(Consumer<MeshListener> event) {
     listeners.forEach(event);
+    time.noteActivity();
   }
 
   OrphanState orphans() {

@@ -35,6 +35,7 @@ public final class Server implements MigrationNode {
   private List<String> stopWrites = List.of();
   private long recordBytes = StorageUsage.RECORD_BYTES;
   private int orphanStates;
+  private long reconfigurations;
   private Runnable onReconfigured = () -> {};
   private Duration skew = Duration.ZERO;
 
@@ -89,7 +90,13 @@ public final class Server implements MigrationNode {
     onReconfigured = callback;
   }
 
+  /** Returns how often a dynamic parameter has been set. */
+  public long reconfigurations() {
+    return reconfigurations;
+  }
+
   void reconfigured() {
+    reconfigurations++;
     onReconfigured.run();
   }
 
@@ -222,6 +229,11 @@ public final class Server implements MigrationNode {
    */
   boolean hasLargeRecords() {
     return recordBytes > StorageUsage.RECORD_BYTES;
+  }
+
+  /** Returns whether the records are large or many enough to fill a namespace. */
+  public boolean mayRunOutOfBlocks() {
+    return hasLargeRecords() || namespaces.stream().anyMatch(data -> data.bulk().records() > 0);
   }
 
   void stopWrites(List<String> now) {

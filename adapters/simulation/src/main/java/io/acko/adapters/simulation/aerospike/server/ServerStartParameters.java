@@ -2,8 +2,10 @@ package io.acko.adapters.simulation.aerospike.server;
 
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.stream.Stream;
 
 /**
  * The startup parameters of a server.
@@ -39,5 +41,13 @@ public record ServerStartParameters(
    */
   public String podUid() {
     return mounts.otherwise();
+  }
+
+  /** Returns the data files of all namespaces, with their shadows. Raw devices are left out. */
+  public List<String> dataFiles() {
+    return conf.namespaces().stream()
+        .flatMap(namespace -> namespace.block("storage-engine").values("file").stream())
+        .flatMap(fileAndShadow -> Stream.of(fileAndShadow.split(" ", -1)))
+        .toList();
   }
 }

@@ -1,4 +1,4 @@
-package io.acko.adapters.simulation.aerospike;
+package io.acko.adapters.simulation.pod;
 
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.conf.PodConf;
@@ -17,14 +17,22 @@ import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Derives a server's configuration, names and storage from its pod. */
-record ServerPodSpec(ObjectStore store, StoredObject pod) {
+public record ServerPodSpec(ObjectStore store, StoredObject pod) {
+  /**
+   * An annotation with which a scenario lets a PVC lead to the directory of another PVC, as two
+   * hand-made NFS volumes can. The value is the UID of the other PVC.
+   */
+  public static final String SAME_DIRECTORY_AS = "simulation/same-directory-as";
+
   private static final Pattern VERSION = Pattern.compile("[0-9]+\\.[0-9]+\\.[0-9]+\\.[0-9]+");
   private static final int SERVICE_PORT = 3000;
 
@@ -34,7 +42,7 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
    * @param configMap the copy of the ConfigMap that the start script reads
    * @param appliedSettings the pod's file with the settings that the operator has applied
    */
-  Optional<String> conf(JsonObject configMap, String appliedSettings, PodNotes notes) {
+  public Optional<String> conf(JsonObject configMap, String appliedSettings, PodNotes notes) {
     PodConf scripts = filling();
     JsonObject copied = PodFiles.of(store, pod);
     return copied
@@ -49,7 +57,7 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
   }
 
   /** Returns the ConfigMap's {@code aerospike.conf}, filled in with the values of this pod. */
-  Optional<String> nextConf() {
+  public Optional<String> nextConf() {
     return PodFiles.inConfigMap(store, pod).text("aerospike.conf").map(filling()::filledIn);
   }
 
@@ -69,7 +77,7 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
     return pod.pod().address().isEmpty() ? "10.0.0.0" : pod.pod().address();
   }
 
-  ServerStartParameters order(ServerConf conf, HostEnvironment host) {
+  public ServerStartParameters order(ServerConf conf, HostEnvironment host) {
     return new ServerStartParameters(
         conf,
         hardwareId(),
@@ -100,24 +108,24 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
    * Returns false for a pod from the Go operator or from an older pod template. Such a pod has
    * neither the migration agent nor its preStop hook.
    */
-  boolean hasMigrationAgent() {
+  public boolean hasMigrationAgent() {
     return hasVariable(MigrationAgent.VARIABLE);
   }
 
   /** Returns whether the start script watches a server that has not responded yet. */
-  boolean awaitsResponse() {
+  public boolean awaitsResponse() {
     return hasMigrationAgent() && server().filter(ServerProbes::sparesWaitingServer).isPresent();
   }
 
   /** Returns whether the server container has this environment variable. */
-  boolean hasVariable(String name) {
+  public boolean hasVariable(String name) {
     return server().stream()
         .flatMap(container -> container.list("env").maps().stream())
         .anyMatch(variable -> variable.text("name").equals(Optional.of(name)));
   }
 
   /** Returns the service port that the pod declares, on which the operator queries the server. */
-  int port() {
+  public int port() {
     return server().stream()
         .flatMap(container -> container.objects("ports"))
         .filter(port -> port.has("name", "service"))
@@ -148,7 +156,12 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
    * Maps the server's paths to volumes. PVCs and hostPath volumes get names that outlive the pod.
    * Other volumes are named after the pod UID, so a recreated pod finds them empty.
    */
-  VolumeMounts mounts() {
+  public VolumeMounts mounts() {
+    return mounts(ObjectNames.SERVER_CONTAINER);
+  }
+
+  /** Like {@link #mounts()}, for any container of the pod. */
+  public VolumeMounts mounts(String container) {
     TreeMap<String, String> names = new TreeMap<>();
     for (JsonObject volume : pod.spec().list("volumes").maps()) {
       volume
@@ -159,7 +172,7 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
           .ifPresent(lasting -> names.put(volume.text("name").orElse(""), lasting));
     }
     TreeMap<String, String> volumes = new TreeMap<>();
-    for (JsonObject mount : mountsOfServer()) {
+    for (JsonObject mount : mountsOf(container)) {
       String path = mount.text("mountPath").or(() -> mount.text("devicePath")).orElse("");
       String name = names.getOrDefault(mount.text("name").orElse(""), pod.uid().text());
       volumes.put(path, name + mount.text("subPath").map(under -> "/" + under).orElse(""));
@@ -168,7 +181,7 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
   }
 
   /** Returns the PVCs that the operator has told the pod to erase, named as in {@link #mounts}. */
-  List<String> volumesToErase() {
+  public List<String> volumesToErase() {
     return Stream.of(pod.annotation(ObjectNames.VOLUME_INIT_COMMAND).orElse("").split(" ", -1))
         .filter(word -> word.contains("="))
         .map(word -> word.substring(0, word.indexOf('=')) + "-" + pod.key().name())
@@ -178,12 +191,28 @@ record ServerPodSpec(ObjectStore store, StoredObject pod) {
   }
 
   private static String place(StoredObject pvc) {
-    return pvc.annotation(SimulatedAerospike.SAME_DIRECTORY_AS).orElse(pvc.uid().text());
+    return pvc.annotation(SAME_DIRECTORY_AS).orElse(pvc.uid().text());
   }
 
-  private List<JsonObject> mountsOfServer() {
-    return server().stream()
-        .flatMap(one -> Stream.of(one.list("volumeMounts"), one.list("volumeDevices")))
+  /** Returns a container or init container, or an empty object if the pod has none of that name. */
+  JsonObject container(String name) {
+    return Stream.concat(pod.spec().objects("containers"), pod.spec().objects("initContainers"))
+        .filter(one -> one.has("name", name))
+        .findFirst()
+        .orElse(JsonObject.EMPTY);
+  }
+
+  /** Returns the paths of a container's block devices. */
+  Set<String> devices(String container) {
+    return container(container)
+        .objects("volumeDevices")
+        .flatMap(device -> device.text("devicePath").stream())
+        .collect(Collectors.toSet());
+  }
+
+  private List<JsonObject> mountsOf(String name) {
+    return Stream.of("volumeMounts", "volumeDevices")
+        .map(container(name)::list)
         .flatMap(list -> list.maps().stream())
         .toList();
   }

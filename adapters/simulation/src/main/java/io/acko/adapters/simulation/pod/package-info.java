@@ -1,0 +1,5 @@
+/** Runs the use cases of the pods' agents, and implements their ports. */
+@NullMarked
+package io.acko.adapters.simulation.pod;
+
+import org.jspecify.annotations.NullMarked;
