@@ -1,0 +1,119 @@
+package io.acko.application.pod.start;
+
+import io.acko.application.pod.PodPorts;
+import io.acko.application.pod.PodTask;
+import io.acko.application.port.pod.PodNetwork;
+import io.acko.domain.aerospike.info.HostAndPort;
+import io.acko.domain.api.PersistedKey;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.pod.ConfLines;
+import io.acko.domain.pod.PodPaths;
+import io.acko.domain.pod.PortState;
+import io.acko.domain.pod.start.MemberEntries;
+import io.acko.domain.pod.start.MemberSearch;
+import io.acko.domain.pod.start.PeerSearch;
+import io.acko.domain.pod.start.WaitReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Waits until the pod's server may start: first for the members ({@link MemberSearch}), and then
+ * for any other server ({@link PeerSearch}). The init container runs it once, and the server's
+ * container repeats it before a start.
+ */
+public final class AwaitMembers implements PodTask<AwaitMembers.Result> {
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+  private static final Duration PAUSE = Duration.ofSeconds(2);
+  private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+
+  /**
+   * @param lastPauseEnd the elapsed time of the pod's clock at the end of the last pause, or empty
+   *     if nothing has kept the pod waiting
+   */
+  public record Result(Optional<Duration> lastPauseEnd) {}
+
+  private enum Stage {
+    MEMBERS,
+    PEERS,
+    PEERS_AGAIN
+  }
+
+  private final PodPorts ports;
+  private final WaitReason reason;
+  private final Duration began;
+  private Stage stage = Stage.MEMBERS;
+  private Optional<Duration> lastPauseEnd = Optional.empty();
+
+  /** The time limit of {@link WaitReason#INTERRUPTED} begins now. */
+  public AwaitMembers(PodPorts ports, WaitReason reason) {
+    this.ports = ports;
+    this.reason = reason;
+    began = ports.clock().elapsed();
+  }
+
+  @Override
+  public Next<Result> step() {
+    if (reason.endsAfter(ports.clock().elapsed().minus(began))) {
+      return done();
+    }
+    MemberEntries entries = MemberEntries.of(ports::configMapEntry);
+    if (stage == Stage.MEMBERS) {
+      MemberSearch search = MemberSearch.begin(entries, ports.pod().name(), reason);
+      while (search.next().isPresent()) {
+        search = search.after(stateOf(search.next().orElseThrow()));
+      }
+      if (!search.hasSucceeded()) {
+        return pause(search.failure());
+      }
+      stage = Stage.PEERS;
+    }
+    ConfLines rackConf = ConfLines.of(ports.files().read(PodPaths.RACK_CONF).orElse(""));
+    return PeerSearch.of(entries, rackConf, ports.pod().name())
+        .map(this::lookAt)
+        .orElseGet(this::done);
+  }
+
+  private Next<Result> lookAt(PeerSearch search) {
+    List<Supplier<PortState>> calls =
+        search.addresses().stream()
+            .<Supplier<PortState>>map(address -> () -> stateOf(address))
+            .toList();
+    List<PortState> states = ports.network().inParallel(calls);
+    List<String> lostPods =
+        MemberEntries.linesOf(ports.configMapEntry(StartupFiles.LOST_PODS).orElse(""));
+    return switch (search.judge(states, lostPods)) {
+      case PeerSearch.PeerRuns _ -> done();
+      case PeerSearch.NoneRuns _ when stage == Stage.PEERS_AGAIN -> done();
+      case PeerSearch.NoneRuns _ -> {
+        stage = Stage.PEERS_AGAIN;
+        yield new Wait<>(BETWEEN_LOOKS);
+      }
+      case PeerSearch.Unclear unclear -> {
+        stage = Stage.PEERS;
+        yield pause(unclear.message());
+      }
+    };
+  }
+
+  private PortState stateOf(HostAndPort address) {
+    try (PodNetwork.Connection connection = ports.network().connect(address, CONNECT_TIMEOUT)) {
+      return connection.state();
+    }
+  }
+
+  private Next<Result> pause(String why) {
+    ports.log().say("aerospike-init: " + why);
+    if (reason.isWatchedByProbe()) {
+      // The file keeps a startup probe with a time limit from ending the container.
+      ports.files().write(PersistedKey.AWAITING_COPIES.key(), "");
+    }
+    lastPauseEnd = Optional.of(ports.clock().elapsed().plus(PAUSE));
+    return new Wait<>(PAUSE);
+  }
+
+  private Next<Result> done() {
+    return new Done<>(new Result(lastPauseEnd));
+  }
+}
