@@ -16,6 +16,7 @@
     <module>crd</module>
     <module>kubernetes</module>
     <module>aerospike</module>
+    <module>pod</module>
     <module>webhook</module>
     <module>observability</module>
     <module>ui</module>

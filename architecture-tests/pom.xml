@@ -41,6 +41,12 @@
     </dependency>
     <dependency>
       <groupId>io.acko</groupId>
+      <artifactId>acko-adapter-pod</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.acko</groupId>
       <artifactId>acko-adapter-simulation</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -56,6 +56,11 @@
       </dependency>
       <dependency>
         <groupId>io.acko</groupId>
+        <artifactId>acko-adapter-pod</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.acko</groupId>
         <artifactId>acko-adapter-simulation</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -37,11 +37,16 @@ class AdaptersTest {
    */
   private static final Set<String> SHARED = Set.of("crd", "ui", "wiring");
 
+  /** The adapter that runs in the database pods, whose small heap has no room for Guice. */
+  private static final String WITHOUT_GUICE = "pod";
+
   /** The application packages, besides the ports, that an adapter may use. */
   private static final Map<String, Set<String>> ALLOWED_PACKAGES =
       Map.of(
           "cli",
           Set.of("plan"),
+          "pod",
+          Set.of("pod.."),
           "simulation",
           Set.of("pod..", "queue", "reconcile"),
           "wiring",
@@ -303,7 +308,8 @@ class AdaptersTest {
     return BuildModule.adapters().stream()
         .map(BuildModule::adapter)
         .filter(adapter -> !SHARED.contains(adapter))
-        .filter(adapter -> modules.getOrDefault(adapter, 0L) != 1)
+        .filter(
+            adapter -> modules.getOrDefault(adapter, 0L) != (adapter.equals(WITHOUT_GUICE) ? 0 : 1))
         .collect(Collectors.toSet());
   }
 }

@@ -20,6 +20,7 @@ enum BuildModule {
   CRD("adapters/crd"),
   KUBERNETES("adapters/kubernetes"),
   AEROSPIKE("adapters/aerospike"),
+  POD("adapters/pod"),
   WEBHOOK("adapters/webhook"),
   OBSERVABILITY("adapters/observability"),
   UI("adapters/ui"),

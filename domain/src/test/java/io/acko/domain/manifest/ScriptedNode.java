@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -77,12 +78,20 @@ final class ScriptedNode {
       DataInputStream in = new DataInputStream(client.getInputStream());
       while (!values.containsKey("silent")) {
         String request = new String(in.readNBytes((int) in.readLong()), ISO_8859_1).strip();
-        String response = "\2\1\0\0\0\0\0\0" + request + "\t" + respond(request) + "\n";
-        client.getOutputStream().write(response.getBytes(ISO_8859_1));
+        client.getOutputStream().write(message(request, respond(request)));
       }
     } catch (IOException closed) {
       // The script has disconnected.
     }
+  }
+
+  /** Returns a response as a server sends it, with its length in the header. */
+  static byte[] message(String request, String response) {
+    byte[] body = (request + "\t" + response + "\n").getBytes(ISO_8859_1);
+    return ByteBuffer.allocate(8 + body.length)
+        .putLong(0x0201L << 48 | body.length)
+        .put(body)
+        .array();
   }
 
   String respond(String request) {
