@@ -9,6 +9,7 @@ import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.StartFailures;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.observation.WaitingServers;
+import io.acko.domain.pod.PodPaths;
 import io.acko.domain.state.topology.SurplusRecords;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +24,8 @@ import java.util.Map;
  * <p>The script also starts one of the {@link WaitingServers} again if its settings are outdated.
  */
 final class ServerStartScript {
-  /**
-   * The file with the pod's {@link AppliedSettings}. It shares the volume of the migration agent's
-   * file, so that no further volume name and mount path are taken from the user.
-   */
-  static final String SETTINGS_FILE = "applied-settings";
+  /** The name of the file with the pod's {@link AppliedSettings}. */
+  static final String SETTINGS_FILE = PodPaths.APPLIED_SETTINGS_NAME;
 
   private static final String AWAIT_RESPONSE_FUNCTIONS =
       ShellScript.load(ServerStartScript.class, "await-response.sh")
@@ -70,8 +68,7 @@ final class ServerStartScript {
                   Map.entry("MEMBERS_KEY", StartupFiles.MEMBERS),
                   Map.entry("REQUIRED_KEY", StartupFiles.REQUIRED_MEMBERS),
                   Map.entry("HAVE_DATA_KEY", StartupFiles.MEMBERS_HAVE_DATA),
-                  Map.entry(
-                      "APPLIED_SETTINGS_FILE", MigrationAgent.DIRECTORY + "/" + SETTINGS_FILE),
+                  Map.entry("APPLIED_SETTINGS_FILE", PodPaths.APPLIED_SETTINGS),
                   Map.entry("FILE_WORD", AppliedSettings.FILE),
                   Map.entry("EMPTIED", ObservedRefill.EMPTIED),
                   Map.entry("DATA_MISSING", PodProblem.DATA_MISSING),

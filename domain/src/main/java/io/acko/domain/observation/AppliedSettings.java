@@ -81,13 +81,16 @@ public record AppliedSettings(String file, String runId, List<Setting> settings)
     if (!copied.isEmpty() && !copied.equals(file)) {
       return Optional.empty();
     }
-    List<Setting> settings =
-        lines.stream()
-            .map(LINE::matcher)
-            .filter(Matcher::matches)
-            .map(line -> new Setting(line.group(1), line.group(2), line.group(3)))
-            .toList();
-    return Optional.of(new AppliedSettings(file, runId.get(), settings));
+    return Optional.of(new AppliedSettings(file, runId.get(), settingsIn(lines)));
+  }
+
+  /** Returns the settings in the lines of the annotation. Malformed lines are ignored. */
+  public static List<Setting> settingsIn(List<String> lines) {
+    return lines.stream()
+        .map(LINE::matcher)
+        .filter(Matcher::matches)
+        .map(line -> new Setting(line.group(1), line.group(2), line.group(3)))
+        .toList();
   }
 
   /** Returns these settings together with newer ones, which replace the earlier values. */

@@ -1,6 +1,7 @@
 package io.acko.domain.pod;
 
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.spec.ObjectNames;
 
 /** Where a pod finds its files. The notes and markers are in {@code PersistedKey}. */
 public final class PodPaths {
@@ -12,6 +13,16 @@ public final class PodPaths {
 
   /** The configuration of the pod's own server. It outlives the container, but not the pod. */
   public static final String OWN_CONF = "/etc/aerospike/aerospike.conf";
+
+  /** The name of the file with the pod's {@code AppliedSettings}. */
+  public static final String APPLIED_SETTINGS_NAME = "applied-settings";
+
+  /**
+   * That file shares the volume of the migration agent's file, so that no further volume name and
+   * mount path are taken from the user.
+   */
+  public static final String APPLIED_SETTINGS =
+      ObjectNames.MIGRATION_HOLD_DIRECTORY + "/" + APPLIED_SETTINGS_NAME;
 
   /** The kubelet copies this file into the pod's status when the container ends. */
   public static final String TERMINATION_LOG = "/dev/termination-log";

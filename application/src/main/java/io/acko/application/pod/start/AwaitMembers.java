@@ -7,7 +7,6 @@ import io.acko.domain.aerospike.info.HostAndPort;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.pod.ConfLines;
-import io.acko.domain.pod.PodPaths;
 import io.acko.domain.pod.PortState;
 import io.acko.domain.pod.start.MemberEntries;
 import io.acko.domain.pod.start.MemberSearch;
@@ -58,7 +57,7 @@ public final class AwaitMembers implements PodTask<AwaitMembers.Result> {
     if (reason.endsAfter(ports.clock().elapsed().minus(began))) {
       return done();
     }
-    MemberEntries entries = MemberEntries.of(ports::configMapEntry);
+    MemberEntries entries = new StartFacts(ports).members();
     if (stage == Stage.MEMBERS) {
       MemberSearch search = MemberSearch.begin(entries, ports.pod().name(), reason);
       while (search.next().isPresent()) {
@@ -69,7 +68,7 @@ public final class AwaitMembers implements PodTask<AwaitMembers.Result> {
       }
       stage = Stage.PEERS;
     }
-    ConfLines rackConf = ConfLines.of(ports.files().read(PodPaths.RACK_CONF).orElse(""));
+    ConfLines rackConf = new StartFacts(ports).rackConf();
     return PeerSearch.of(entries, rackConf, ports.pod().name())
         .map(this::lookAt)
         .orElseGet(this::done);
