@@ -25,6 +25,9 @@ final class AgentProcess<R> {
   /** Runs one step. Its timeouts are added to the wait, or put a wait before the job's end. */
   PodTask.Next<R> step() {
     PodTask.Next<R> next = stepUnlessKilled();
+    if (next instanceof PodTask.Done<R>) {
+      ports.storage().releaseLocks();
+    }
     Duration waited = network.takeWaitedTime();
     if (waited.isZero()) {
       return next;
@@ -47,6 +50,7 @@ final class AgentProcess<R> {
       return run.get().step();
     } catch (AgentKills.Killed _) {
       run = Optional.empty();
+      ports.storage().releaseLocks();
       return new PodTask.Wait<>(RESTART_DELAY);
     }
   }

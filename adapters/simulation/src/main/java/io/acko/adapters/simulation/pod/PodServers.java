@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.pod;
 
 import io.acko.adapters.simulation.aerospike.info.InfoHandler;
 import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.aerospike.server.VolumeFiles;
 import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
@@ -22,6 +23,8 @@ public final class PodServers {
 
   /** The servers that have the locks of their data files. Such a server can outlive its pod. */
   private final List<Server> lockHolders = new ArrayList<>();
+
+  private final List<ContainerLocks> agentLocks = new ArrayList<>();
 
   private boolean ignoresImageVersion;
 
@@ -52,8 +55,16 @@ public final class PodServers {
     return lockHolders.stream().filter(Server::isRunning);
   }
 
-  /** Returns whether a server has locked the data file that a path leads to. */
+  void addAgentLocks(ContainerLocks locks) {
+    agentLocks.removeIf(one -> one.equals(locks) || one.hasNone());
+    agentLocks.add(locks);
+  }
+
+  /** Returns whether a server or an agent has locked the data file that a path leads to. */
   public boolean isLocked(VolumeMounts mounts, String path) {
+    if (agentLocks.stream().anyMatch(locks -> locks.has(VolumeFiles.id(mounts, path)))) {
+      return true;
+    }
     return lockHolders()
         .map(Server::startParameters)
         .filter(holder -> holder.mounts().volume(path).equals(mounts.volume(path)))

@@ -55,10 +55,17 @@ public final class SimulatedAgents {
     log = listener;
   }
 
-  /** Returns the ports of a container for a caller that is no agent, and is never killed. */
+  /**
+   * Returns the ports of a container for a caller that is no agent. It is never killed, and keeps
+   * no lock.
+   */
   public PodPorts ports(StoredObject pod, String container) {
     return ports(
-        pod, container, new SimulatedNetwork(mesh, store, servers, pod, () -> {}), () -> {});
+        pod,
+        container,
+        new SimulatedNetwork(mesh, store, servers, pod, () -> {}),
+        () -> {},
+        () -> false);
   }
 
   /**
@@ -72,7 +79,7 @@ public final class SimulatedAgents {
       Function<PodPorts, PodTask<R>> job,
       BooleanSupplier isAlive,
       Consumer<R> whenDone) {
-    step(process(pod, container, job), isAlive, whenDone);
+    step(process(pod, container, job, isAlive), isAlive, whenDone);
   }
 
   private <R> void step(AgentProcess<R> process, BooleanSupplier isAlive, Consumer<R> whenDone) {
@@ -95,7 +102,7 @@ public final class SimulatedAgents {
    * belong to the time of the servers, and cause no events of the engine.
    */
   public <R> void runBeside(StoredObject pod, Server server, Function<PodPorts, PodTask<R>> job) {
-    AgentProcess<R> process = process(pod, ObjectNames.SERVER_CONTAINER, job);
+    AgentProcess<R> process = process(pod, ObjectNames.SERVER_CONTAINER, job, server::isRunning);
     mesh.time().at(mesh.time().now(), () -> stepBeside(server, process));
   }
 
@@ -119,14 +126,21 @@ public final class SimulatedAgents {
   }
 
   private <R> AgentProcess<R> process(
-      StoredObject pod, String container, Function<PodPorts, PodTask<R>> job) {
+      StoredObject pod,
+      String container,
+      Function<PodPorts, PodTask<R>> job,
+      BooleanSupplier isAlive) {
     Runnable beforeAction = () -> kills.beforeAction(pod.key());
     SimulatedNetwork network = new SimulatedNetwork(mesh, store, servers, pod, beforeAction);
-    return new AgentProcess<>(ports(pod, container, network, beforeAction), network, job);
+    return new AgentProcess<>(ports(pod, container, network, beforeAction, isAlive), network, job);
   }
 
   private PodPorts ports(
-      StoredObject pod, String container, SimulatedNetwork network, Runnable beforeAction) {
+      StoredObject pod,
+      String container,
+      SimulatedNetwork network,
+      Runnable beforeAction,
+      BooleanSupplier isAlive) {
     ServerPodSpec spec = new ServerPodSpec(store, pod);
     VolumeMounts mounts = spec.mounts(container);
     Clock clock = new Clock();
@@ -139,7 +153,7 @@ public final class SimulatedAgents {
             mesh,
             mounts,
             spec.devices(container),
-            path -> servers.isLocked(mounts, path),
+            new ContainerLocks(servers, isAlive),
             beforeAction),
         network,
         clock,

@@ -63,6 +63,9 @@ final class SimulatedNetwork implements PodNetwork {
   @Override
   public Connection connect(HostAndPort address, Duration within) {
     String host = address.host();
+    if (host.isEmpty()) {
+      return new Attempt(PortState.UNRESOLVED, Optional.empty(), false);
+    }
     boolean isLocal = host.equals(PodIdentity.LOOPBACK);
     boolean isName = !Character.isDigit(host.charAt(host.length() - 1)) || host.contains("-");
     if (isName && !mesh.resolvesNames()) {

@@ -10,32 +10,30 @@ import io.acko.domain.pod.StorageKind;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /** The data files and raw devices of one container. Overwriting a header destroys its records. */
 final class SimulatedStorage implements DataStorage {
   private final Mesh mesh;
   private final VolumeMounts mounts;
   private final Set<String> devices;
-  private final Predicate<String> isLocked;
+  private final ContainerLocks locks;
   private final Runnable beforeAction;
 
   /**
    * Creates the view of one container.
    *
    * @param devices the paths of its block devices
-   * @param isLocked whether a server has the lock of a path
    */
   SimulatedStorage(
       Mesh mesh,
       VolumeMounts mounts,
       Set<String> devices,
-      Predicate<String> isLocked,
+      ContainerLocks locks,
       Runnable beforeAction) {
     this.mesh = mesh;
     this.mounts = mounts;
     this.devices = devices;
-    this.isLocked = isLocked;
+    this.locks = locks;
     this.beforeAction = beforeAction;
   }
 
@@ -67,30 +65,34 @@ final class SimulatedStorage implements DataStorage {
   @Override
   public Optional<byte[]> read(String path, long offset, int length) {
     return size(path)
+        .filter(_ -> offset >= 0 && length >= 0)
         .map(size -> Math.clamp(size - offset, 0, length))
         .flatMap(available -> image(path).map(image -> image.read(offset, available)));
   }
 
   @Override
   public boolean write(String path, long offset, byte[] bytes) {
-    return change(path, offset, image -> image.write(offset, bytes));
+    return offset >= 0
+        && change(path, offset == 0 && bytes.length > 0, image -> image.write(offset, bytes));
   }
 
   @Override
   public boolean zero(String path, long offset, long length) {
-    return change(path, offset, image -> image.zero(offset, length));
+    return offset >= 0
+        && length >= 0
+        && change(path, offset == 0 && length > 0, image -> image.zero(offset, length));
   }
 
   @Override
   public boolean truncate(String path) {
-    return !devices.contains(path) && change(path, 0, StorageImage::truncate);
+    return !devices.contains(path) && change(path, true, StorageImage::truncate);
   }
 
-  private boolean change(String path, long offset, Consumer<StorageImage> change) {
+  private boolean change(String path, boolean destroysHeader, Consumer<StorageImage> change) {
     beforeAction.run();
     Optional<StorageImage> image = image(path);
     image.ifPresent(change);
-    if (image.isPresent() && offset == 0) {
+    if (image.isPresent() && destroysHeader) {
       mesh.loseRecords(mounts.volume(path), path);
     }
     return image.isPresent();
@@ -100,12 +102,13 @@ final class SimulatedStorage implements DataStorage {
   @Override
   public void flushInBackground(String path) {}
 
-  /** Only servers keep their locks. Two agents never use one directory in the same instant. */
   @Override
   public LockResult lock(String path) {
-    return isLocked.test(path) ? new LockResult.InUse() : new LockResult.Held();
+    return locks.take(mounts, path);
   }
 
   @Override
-  public void releaseLocks() {}
+  public void releaseLocks() {
+    locks.release();
+  }
 }

@@ -56,6 +56,7 @@ public final class StorageImage {
                     (int) Math.max(0, offset - start),
                     (int) Math.min(PAGE, offset + length - start),
                     (byte) 0));
+    size = length == 0 ? size : Math.max(size, offset + length);
   }
 
   public void truncate() {
