@@ -9,7 +9,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -20,7 +22,7 @@ import java.util.stream.Stream;
  * Stands in for a server on the address 127.0.0.NUMBER. It gives all its values in response to each
  * command that has fields.
  */
-final class ScriptedNode {
+public final class ScriptedNode {
   /** The values of a member of a stable cluster of three nodes. */
   static final String STABLE =
       "cluster_size=3;cluster_key=A0;cluster_generation=7;uptime=100;system_free_mem_pct=80;"
@@ -35,22 +37,41 @@ final class ScriptedNode {
   final Map<String, String> values = new ConcurrentHashMap<>();
   final BlockingQueue<String> changes = new LinkedBlockingQueue<>();
   private final Semaphore rounds = new Semaphore(0);
+  private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
+  private final CompletableFuture<?> accepting;
+  private volatile CompletableFuture<Boolean> running = CompletableFuture.completedFuture(true);
 
-  ScriptedNode(int number, int port) throws IOException {
+  public ScriptedNode(int number, int port) throws IOException {
     socket = new ServerSocket(port, 5, InetAddress.getByName("127.0.0." + number));
     set(STABLE + ";node=A" + number);
-    Thread.ofVirtual().start(this::serve);
+    accepting = CompletableFuture.runAsync(this::serve, Thread::startVirtualThread);
   }
 
-  int port() {
+  public int port() {
     return socket.getLocalPort();
   }
 
-  void close() throws IOException {
+  /** Closes the port and all connections, as the end of a server's process does. */
+  public void close() throws IOException {
     socket.close();
+    // The port is free only once the thread has left its call of accept.
+    accepting.join();
+    for (Socket client : clients) {
+      client.close();
+    }
+    resume();
   }
 
-  void set(String fields) {
+  /** Lets all responses wait until {@link #resume}. */
+  public void pause() {
+    running = new CompletableFuture<>();
+  }
+
+  public void resume() {
+    running.complete(true);
+  }
+
+  public void set(String fields) {
     Stream.of(fields.split(";", -1))
         .map(field -> field.split("=", 2))
         .forEach(pair -> values.put(pair[0], pair[1]));
@@ -66,6 +87,7 @@ final class ScriptedNode {
     try {
       while (!socket.isClosed()) {
         Socket client = socket.accept();
+        clients.add(client);
         Thread.ofVirtual().start(() -> serve(client));
       }
     } catch (IOException closed) {
@@ -78,15 +100,18 @@ final class ScriptedNode {
       DataInputStream in = new DataInputStream(client.getInputStream());
       while (!values.containsKey("silent")) {
         String request = new String(in.readNBytes((int) in.readLong()), ISO_8859_1).strip();
+        running.join();
         client.getOutputStream().write(message(request, respond(request)));
       }
     } catch (IOException closed) {
       // The script has disconnected.
+    } finally {
+      clients.remove(client);
     }
   }
 
   /** Returns a response as a server sends it, with its length in the header. */
-  static byte[] message(String request, String response) {
+  public static byte[] message(String request, String response) {
     byte[] body = (request + "\t" + response + "\n").getBytes(ISO_8859_1);
     return ByteBuffer.allocate(8 + body.length)
         .putLong(0x0201L << 48 | body.length)
