@@ -4,6 +4,10 @@ import io.acko.domain.api.PersistedKey;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedStorageUsage;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.pod.surplus.MemberFinding;
+import io.acko.domain.pod.surplus.SurplusProof;
+import io.acko.domain.pod.witness.ClusterSighting;
+import io.acko.domain.pod.witness.NamespaceReport;
 import java.time.Duration;
 import java.util.Map;
 
@@ -16,24 +20,6 @@ public final class SurplusScript {
   /** The variable that holds the script. Its {@code $0} names the task. */
   public static final String VARIABLE = "ACKO_SURPLUS";
 
-  /** A pod stops waiting for the proof if the other servers make no progress for this long. */
-  public static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
-
-  /**
-   * A pod stops waiting if another server comes this close, in percentage points, to a limit at
-   * which it stops writes or evicts records.
-   */
-  public static final int MARGIN_PERCENT = 1;
-
-  /** A pod stops waiting once this many questions in a row have got no response. */
-  public static final int MAX_SILENCES = 3;
-
-  /**
-   * A pod stops waiting after about this many questions, one second apart, to which each other
-   * server has answered that it is stable but lacks replicas. No migration would change that.
-   */
-  private static final int MAX_SHORTFALLS = 3;
-
   /** Exists while the pod waits for the proof, or for other servers. */
   static final String WAITING_FILE = PersistedKey.AWAITING_COPIES.key();
 
@@ -42,29 +28,14 @@ public final class SurplusScript {
 
   private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
 
-  /**
-   * How far the clock of the pod's new machine may be behind. The script recognizes a server
-   * process by its start time, and a slow clock could hide a restart.
-   */
-  public static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(10);
-
-  /** How much later than in the witness a process may seem to have started. Uptimes are rounded. */
-  public static final Duration LATER_START = Duration.ofSeconds(3);
-
-  /**
-   * A delete that times out this close to a change of the cluster is attributed to that change.
-   * With the usual heartbeat settings, the servers notice a departure within 2 to 6 s.
-   */
-  private static final Duration CLUSTER_CHANGE = Duration.ofSeconds(10);
-
   private static final String LATE_DELETES_FUNCTIONS =
       ShellScript.load(SurplusScript.class, "late-deletes.sh")
           .render(
               Map.of(
                   "CHANGE_SECONDS",
-                  CLUSTER_CHANGE.toSeconds(),
+                  ClusterSighting.CHANGE_WINDOW.toSeconds(),
                   "STALL_SECONDS",
-                  STALL_TIMEOUT.toSeconds(),
+                  SurplusProof.STALL_TIMEOUT.toSeconds(),
                   "SCRIPT_VARIABLE",
                   VARIABLE,
                   "COUNTS_FILE",
@@ -114,13 +85,13 @@ public final class SurplusScript {
                   Map.entry("LATE_DELETES_FUNCTIONS", LATE_DELETES_FUNCTIONS),
                   Map.entry("LAST_MINIMUM_FILE", PersistedKey.LAST_MINIMUM.key()),
                   Map.entry("UNWATCHED_KEY", StartupFiles.UNWATCHED_PODS),
-                  Map.entry("MAX_SILENCES", MAX_SILENCES),
-                  Map.entry("MAX_SHORTFALLS", MAX_SHORTFALLS),
-                  Map.entry("MARGIN_PERCENT", MARGIN_PERCENT),
+                  Map.entry("MAX_SILENCES", SurplusProof.MAX_SILENCES),
+                  Map.entry("MAX_SHORTFALLS", SurplusProof.MAX_SHORTFALLS),
+                  Map.entry("MARGIN_PERCENT", NamespaceReport.MARGIN_PERCENT),
                   Map.entry("QUERY_SECONDS", QUERY_TIMEOUT.toSeconds()),
-                  Map.entry("LATER_SECONDS", LATER_START.toSeconds()),
-                  Map.entry("CLOCK_SECONDS", CLOCK_TOLERANCE.toSeconds()),
-                  Map.entry("STALL_SECONDS", STALL_TIMEOUT.toSeconds())));
+                  Map.entry("LATER_SECONDS", MemberFinding.LATER_START.toSeconds()),
+                  Map.entry("CLOCK_SECONDS", MemberFinding.CLOCK_TOLERANCE.toSeconds()),
+                  Map.entry("STALL_SECONDS", SurplusProof.STALL_TIMEOUT.toSeconds())));
 
   private SurplusScript() {}
 }

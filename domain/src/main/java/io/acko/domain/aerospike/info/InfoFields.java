@@ -97,6 +97,21 @@ public final class InfoFields {
     return List.copyOf(values);
   }
 
+  /** Returns the values of all keys with one of these endings, in order. */
+  public List<String> valuesOfKeysThatEndWith(String... endings) {
+    List<String> values = new ArrayList<>();
+    for (int i = 0; i < offsets.length; i += 3) {
+      for (String ending : endings) {
+        int from = offsets[i + 1] - ending.length();
+        if (from >= offsets[i] && text.startsWith(ending, from)) {
+          values.add(value(i));
+          break;
+        }
+      }
+    }
+    return List.copyOf(values);
+  }
+
   /** Returns the value of a key that occurs exactly once. */
   public Reading<String> text(String key) {
     int only = first(key);

@@ -1,6 +1,7 @@
 package io.acko.adapters.simulation.aerospike;
 
 import io.acko.adapters.simulation.aerospike.server.Mesh;
+import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
 import java.util.Map;
@@ -8,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Models the key of its cluster that a server writes into the header of each file and device. */
-final class HeaderKeys {
+final class HeaderKeys implements MeshListener {
   private final Mesh mesh;
 
   /** The key by volume and path. */
@@ -16,6 +17,17 @@ final class HeaderKeys {
 
   HeaderKeys(Mesh mesh) {
     this.mesh = mesh;
+    mesh.listen(this);
+  }
+
+  @Override
+  public void beforeKill(Server server) {
+    update(server);
+  }
+
+  @Override
+  public void beforeCutOff(Server server) {
+    update(server);
   }
 
   /** Brings the headers of a server up to date. A server without a cluster leaves the last key. */

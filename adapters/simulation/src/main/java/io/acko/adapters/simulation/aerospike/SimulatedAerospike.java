@@ -11,6 +11,7 @@ import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.ServerStartParameters;
+import io.acko.adapters.simulation.aerospike.server.VolumeFiles;
 import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
@@ -28,6 +29,10 @@ import io.acko.adapters.simulation.pod.PodServers;
 import io.acko.adapters.simulation.pod.PodServers.Running;
 import io.acko.adapters.simulation.pod.ServerPodSpec;
 import io.acko.adapters.simulation.pod.SimulatedAgents;
+import io.acko.application.pod.PodTask;
+import io.acko.application.pod.erasure.DiscardSurplus;
+import io.acko.application.port.pod.TextFiles;
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ServerProbes;
@@ -35,14 +40,17 @@ import io.acko.domain.manifest.SurplusScript;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.PodProblem;
-import io.acko.domain.observation.RestartWitness;
 import io.acko.domain.observation.StartFailures;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.observation.WaitingServers;
+import io.acko.domain.pod.PodPaths;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.state.topology.SurplusRecords;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -64,8 +72,6 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private static final Duration MEMBER_POLL_INTERVAL = Duration.ofSeconds(2);
 
   private static final Pattern SEED = Pattern.compile("\\smesh-seed-address-port ([^. ]+)");
-
-  private static final Duration SURPLUS_POLL_INTERVAL = Duration.ofSeconds(1);
 
   private final SimulationEngine engine;
   private final ObjectStore store;
@@ -96,10 +102,10 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private final Set<String> interruptedFills = new TreeSet<>();
 
   private final HeaderKeys headers;
-  private final SurplusGate surplus;
+  private final WitnessKeepers witnesses;
 
-  /** The decision about surplus records in the present run of a start script, by pod UID. */
-  private final TreeMap<String, SurplusGate.Decision> decisions = new TreeMap<>();
+  /** The pods whose start script is deciding about surplus records, by UID. */
+  private final Map<String, Object> decisions = new TreeMap<>();
 
   private final InProcessAerospikeNodes nodes = new InProcessAerospikeNodes(this::reach);
 
@@ -119,10 +125,10 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     this.random = engine.seed().stream("fabric");
     this.mesh = new Mesh(settings, engine.seed().stream("mesh"));
     this.headers = new HeaderKeys(mesh);
-    this.surplus = new SurplusGate(mesh, headers);
     this.files = new ProjectedFiles(engine);
     this.agents = new SimulatedAgents(engine, store, mesh, servers, files);
     this.migrations = new MigrationAgents(engine, mesh, files, agents);
+    this.witnesses = new WitnessKeepers(store, agents);
     store.listen(files);
     store.listen(this);
   }
@@ -290,7 +296,12 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     VolumeMounts mounts = new ServerPodSpec(store, pod).mounts();
     return requiredPath(
         pod,
-        path -> !mesh.hasHeader(mounts.volume(path), path) && !surplus.hasEmptied(mounts, path));
+        path ->
+            !mesh.hasHeader(mounts.volume(path), path)
+                && !mesh.files()
+                    .texts()
+                    .containsKey(
+                        VolumeFiles.id(mounts, path + PersistedKey.EMPTIED_DATA_FILE.key())));
   }
 
   private String fileId(StoredObject pod, String path) {
@@ -327,12 +338,17 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   }
 
   private Optional<String> conf(StoredObject pod, boolean isUnfilled) {
-    String uid = pod.uid().text();
     return new ServerPodSpec(store, pod)
         .conf(
             mountedConfigMap(pod),
             files.appliedSettings(pod),
-            new PodNotes(isUnfilled, surplus.lastMinimum(uid)));
+            new PodNotes(
+                isUnfilled,
+                notes(pod)
+                    .read(PersistedKey.LAST_MINIMUM.key())
+                    .map(String::strip)
+                    .filter(text -> !text.isEmpty())
+                    .map(Integer::valueOf)));
   }
 
   /**
@@ -471,20 +487,18 @@ public final class SimulatedAerospike implements StoreChange.Listener {
             && !lacksData
             && engine.now().isBefore(endOfWaitForAll);
     boolean hasWaited =
-        decisions.containsKey(uid)
-            || ((!waitsForAll || reachesAllOtherMembers(pod, configMap))
-                && (!waits || reachesMembers(pod, configMap))
-                && (!hasStartScript(pod) || hasFoundPeers(pod, configMap)));
-    if (hasWaited && hasDecidedAboutSurplus(pod, configMap)) {
-      waiting.remove(uid);
-      decisions.remove(uid);
-      start(pod);
+        (!waitsForAll || reachesAllOtherMembers(pod, configMap))
+            && (!waits || reachesMembers(pod, configMap))
+            && (!hasStartScript(pod) || hasFoundPeers(pod, configMap));
+    if (hasWaited) {
+      waiting.put(uid, pod.pod().address());
+      discardSurplus(pod);
       return;
     }
     String run = pod.pod().address();
     waiting.put(uid, run);
     engine.after(
-        hasWaited ? SURPLUS_POLL_INTERVAL : MEMBER_POLL_INTERVAL,
+        MEMBER_POLL_INTERVAL,
         () ->
             store
                 .get(pod.key())
@@ -492,26 +506,28 @@ public final class SimulatedAerospike implements StoreChange.Listener {
                 .ifPresent(now -> runStartScript(now, endOfWaitForAll)));
   }
 
-  private boolean hasDecidedAboutSurplus(StoredObject pod, JsonObject configMap) {
-    ServerPodSpec spec = new ServerPodSpec(store, pod);
-    if (!spec.hasVariable(SurplusScript.VARIABLE)) {
-      return true;
-    }
-    mesh.advance(now());
+  private TextFiles notes(StoredObject pod) {
+    return agents.ports(pod, ObjectNames.SERVER_CONTAINER).files();
+  }
+
+  private void discardSurplus(StoredObject pod) {
     String uid = pod.uid().text();
-    if (!decisions.containsKey(uid)) {
-      Optional<RestartWitness> witness =
-          configMap
-              .text(StartupFiles.RESTART_WITNESS)
-              .flatMap(RestartWitness::parse)
-              .filter(one -> one.pod().equals(pod.key().name()));
-      parseConf(pod)
-          .accepted()
-          .map(conf -> surplus.decide(conf, spec.mounts(), spec.port(), witness))
-          .ifPresent(decision -> decisions.put(uid, decision));
-    }
-    SurplusGate.Decision decision = decisions.get(uid);
-    return decision == null || decision.poll(configMap, path -> locks().isLocked(pod, path));
+    Object run = new Object();
+    decisions.put(uid, run);
+    notes(pod).write(PodPaths.OWN_CONF, conf(pod).orElse(""));
+    boolean decides = new ServerPodSpec(store, pod).hasVariable(SurplusScript.VARIABLE);
+    agents.run(
+        pod,
+        ObjectNames.SERVER_CONTAINER,
+        ports -> decides ? new DiscardSurplus(ports) : PodTask.of(List.<String>of()),
+        () ->
+            run.equals(decisions.get(uid))
+                && pod.pod().address().equals(waiting.get(uid))
+                && store.get(pod.key()).filter(now -> !now.terminating()).isPresent(),
+        emptied -> {
+          waiting.remove(uid);
+          start(store.get(pod.key()).orElseThrow(), emptied);
+        });
   }
 
   /** Returns the PVCs that the pod's init container has just cleared. */
@@ -521,7 +537,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     return now ? new ServerPodSpec(store, pod).volumesToErase() : List.of();
   }
 
-  private void start(StoredObject pod) {
+  private void start(StoredObject pod, List<String> emptied) {
     Optional<ServerConf> conf = parseConf(pod).accepted();
     if (conf.isPresent()) {
       ServerStartParameters order = new ServerPodSpec(store, pod).order(conf.get(), machine(pod));
@@ -547,9 +563,10 @@ public final class SimulatedAerospike implements StoreChange.Listener {
       Server server = mesh.start(order, now());
       InfoHandler handler = new InfoHandler(mesh, server, Connections.NONE);
       servers.add(pod, new Running(pod.key(), server, handler));
-      if (new ServerPodSpec(store, pod).hasVariable(SurplusScript.VARIABLE)) {
-        surplus.watch(server);
-      }
+      emptied.stream()
+          .flatMap(namespace -> server.settings().namespace(namespace).stream())
+          .forEach(settings -> settings.set("storage-engine." + SurplusRecords.MARKER, 1));
+      witnesses.watch(pod, server);
       if (servers.waitsSilently(server) && new ServerPodSpec(store, pod).awaitsResponse()) {
         awaitResponse(pod, server, new SettingsWatch(conf.get()), startsUnfilled);
       }
@@ -625,7 +642,11 @@ public final class SimulatedAerospike implements StoreChange.Listener {
 
   private void terminate(StoredObject pod) {
     Runnable sigterm =
-        () -> engine.after(random.between(FASTEST_STOP, SLOWEST_STOP), () -> stop(pod));
+        () -> {
+          servers.of(pod).ifPresent(process -> witnesses.beforeStop(pod, process.server()));
+          engine.after(random.between(FASTEST_STOP, SLOWEST_STOP), () -> stop(pod));
+        };
+    servers.of(pod).ifPresent(process -> witnesses.leave(pod, process.server()));
     servers
         .of(pod)
         .filter(_ -> hasStartScript(pod))
@@ -657,7 +678,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
           time,
           () -> {
             mesh.advance(now());
-            surplus.update(left.server());
+            headers.update(left.server());
             mesh.stop(left.server(), /* cleanly= */ true, now());
           });
     }
@@ -674,7 +695,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     Running ended = servers.remove(pod).orElse(null);
     if (ended != null) {
       mesh.advance(now());
-      surplus.update(ended.server());
+      headers.update(ended.server());
       noteStopDuringFill(pod, isOrderly && ended.server().isRunning());
       mesh.stop(ended.server(), isOrderly, now());
     }

@@ -18,6 +18,7 @@ import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.aerospike.info.CommitLevel;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.SurplusScript;
+import io.acko.domain.pod.witness.NamespaceReport;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.LifecycleSettings;
 import io.acko.domain.status.ClusterPhase;
@@ -277,7 +278,7 @@ public final class SurplusStarts implements Oracle, MeshListener {
     long indexLimit = server.setting(data.namespace(), "evict-indexes-memory-pct");
     return !usage.stops()
         && !usage.outOfBlocks()
-        && (dataLimit == 0 || usage.usedShare() + SurplusScript.MARGIN_PERCENT < dataLimit)
+        && (dataLimit == 0 || usage.usedShare() + NamespaceReport.MARGIN_PERCENT < dataLimit)
         && (indexLimit == 0 || usage.indexesPercent() < indexLimit);
   }
 

@@ -1,0 +1,63 @@
+package io.acko.adapters.simulation.aerospike;
+
+import io.acko.adapters.simulation.aerospike.server.Server;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
+import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.pod.ServerPodSpec;
+import io.acko.adapters.simulation.pod.SimulatedAgents;
+import io.acko.application.pod.PodPorts;
+import io.acko.application.pod.PodTask;
+import io.acko.application.pod.witness.CheckLastDeletes;
+import io.acko.application.pod.witness.KeepWitness;
+import io.acko.application.pod.witness.MarkMissedWrites;
+import io.acko.application.pod.witness.RecordWitness;
+import io.acko.domain.manifest.SurplusScript;
+import io.acko.domain.spec.ObjectNames;
+import java.util.function.Consumer;
+
+/** Runs the jobs that keep a pod's witnesses true, from the start of its server until its stop. */
+final class WitnessKeepers {
+  private final ObjectStore store;
+  private final SimulatedAgents agents;
+
+  WitnessKeepers(ObjectStore store, SimulatedAgents agents) {
+    this.store = store;
+    this.agents = agents;
+  }
+
+  /** Starts the jobs beside a new server. */
+  void watch(StoredObject pod, Server server) {
+    if (keepsWitness(pod)) {
+      agents.runBeside(pod, server, KeepWitness::new);
+      agents.runBeside(pod, server, MarkMissedWrites::new);
+    }
+  }
+
+  /** Runs the preStop hook's part: the cluster may have become stable less than a second ago. */
+  void leave(StoredObject pod, Server server) {
+    runOnce(pod, server, ports -> new RecordWitness(ports).run());
+  }
+
+  /** Runs just before the server gets its SIGTERM. */
+  void beforeStop(StoredObject pod, Server server) {
+    runOnce(pod, server, ports -> new CheckLastDeletes(ports).run());
+  }
+
+  private void runOnce(StoredObject pod, Server server, Consumer<PodPorts> job) {
+    agents.run(
+        pod,
+        ObjectNames.SERVER_CONTAINER,
+        ports ->
+            () -> {
+              job.accept(ports);
+              return new PodTask.Done<>(true);
+            },
+        () -> keepsWitness(pod) && server.isRunning(),
+        _ -> {});
+  }
+
+  /** The pods of the Go operator and of version 0.1.0 do not. */
+  private boolean keepsWitness(StoredObject pod) {
+    return new ServerPodSpec(store, pod).hasVariable(SurplusScript.VARIABLE);
+  }
+}

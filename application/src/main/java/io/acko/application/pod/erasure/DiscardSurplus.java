@@ -1,0 +1,58 @@
+package io.acko.application.pod.erasure;
+
+import io.acko.application.pod.PodPorts;
+import io.acko.application.pod.PodTask;
+import io.acko.domain.api.PersistedKey;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.pod.StoredNamespace;
+import io.acko.domain.pod.surplus.SurplusProof;
+import io.acko.domain.pod.surplus.WitnessChoice;
+import io.acko.domain.pod.witness.StoredWitness;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Empties the storage of each namespace whose records are surplus, before the pod's server starts.
+ * The deleted records in that storage then cannot return. {@link SurplusProof} has the proof.
+ *
+ * <p>The result lists the namespaces that start without stored records, for whatever reason. The
+ * task also writes them to {@link PersistedKey#EMPTIED_NAMESPACES}, if there are any.
+ */
+public final class DiscardSurplus implements PodTask<List<String>> {
+  private final PodPorts ports;
+
+  public DiscardSurplus(PodPorts ports) {
+    this.ports = ports;
+  }
+
+  @Override
+  public Next<List<String>> step() {
+    Optional<StoredWitness> offer =
+        ports
+            .configMapEntry(StartupFiles.RESTART_WITNESS)
+            .flatMap(entry -> WitnessChoice.offerTo(ports.pod().name(), entry));
+    PodTask<List<String>> all = PodTask.of(List.of());
+    for (StoredNamespace namespace : ports.ownConf().storedNamespaces()) {
+      all = all.then(empty -> decide(namespace, offer, empty));
+    }
+    return new ContinueWith<>(all);
+  }
+
+  private PodTask<List<String>> decide(
+      StoredNamespace namespace, Optional<StoredWitness> offer, List<String> emptyBefore) {
+    return new DiscardNamespace(ports, namespace, offer)
+        .then(
+            isEmpty -> {
+              ports.storage().releaseLocks();
+              List<String> empty = isEmpty ? note(emptyBefore, namespace) : emptyBefore;
+              return new EndWitness(ports, namespace, offer).then(_ -> PodTask.of(empty));
+            });
+  }
+
+  private List<String> note(List<String> before, StoredNamespace namespace) {
+    List<String> empty = Stream.concat(before.stream(), Stream.of(namespace.name())).toList();
+    ports.files().write(PersistedKey.EMPTIED_NAMESPACES.key(), String.join("\n", empty) + "\n");
+    return empty;
+  }
+}

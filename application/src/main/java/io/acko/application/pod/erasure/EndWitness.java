@@ -1,0 +1,60 @@
+package io.acko.application.pod.erasure;
+
+import io.acko.application.pod.PodPorts;
+import io.acko.application.pod.PodTask;
+import io.acko.application.pod.witness.MemberQuery;
+import io.acko.application.pod.witness.WitnessFiles;
+import io.acko.domain.pod.StoredNamespace;
+import io.acko.domain.pod.erasure.StorageHeader;
+import io.acko.domain.pod.surplus.SurplusProof;
+import io.acko.domain.pod.surplus.WitnessChoice;
+import io.acko.domain.pod.witness.NoteChange;
+import io.acko.domain.pod.witness.StoredWitness;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Ends the witness of a namespace once the pod has decided, so that it serves only one start.
+ *
+ * <p>A note of late deletes ends only when the others have dropped the pod's last server. A server
+ * that returns before that sends them none of its records.
+ */
+final class EndWitness implements PodTask<Boolean> {
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  private final PodPorts ports;
+  private final StoredNamespace namespace;
+  private final Optional<StoredWitness> offer;
+  private final WitnessFiles files;
+  private final Duration deadline;
+
+  EndWitness(PodPorts ports, StoredNamespace namespace, Optional<StoredWitness> offer) {
+    this.ports = ports;
+    this.namespace = namespace;
+    this.offer = offer;
+    this.files = new WitnessFiles(ports);
+    this.deadline = ports.clock().elapsed().plus(SurplusProof.STALL_TIMEOUT);
+  }
+
+  @Override
+  public Next<Boolean> step() {
+    if (files.read(namespace).hasLateDeletes()) {
+      if (!hasMemberOfOldCluster()) {
+        files.apply(namespace, new NoteChange.Each(StoredWitness.NONE));
+      } else if (ports.clock().elapsed().compareTo(deadline) < 0) {
+        WaitingNote.write(ports);
+        return new Wait<>(PAUSE);
+      }
+    }
+    WitnessChoice.afterDecision(ports.pod().name(), files.read(namespace), offer)
+        .ifPresent(change -> files.apply(namespace, change));
+    return new Done<>(true);
+  }
+
+  private boolean hasMemberOfOldCluster() {
+    Optional<StorageHeader> header = files.header(namespace.firstPath());
+    return ports.peers().stream()
+        .flatMap(host -> MemberQuery.ask(ports, host).stream())
+        .anyMatch(peer -> header.filter(own -> own.wasUsedIn(peer.clusterKey())).isPresent());
+  }
+}

@@ -1,0 +1,5 @@
+/** Erases a pod's stored records. */
+@NullMarked
+package io.acko.application.pod.erasure;
+
+import org.jspecify.annotations.NullMarked;

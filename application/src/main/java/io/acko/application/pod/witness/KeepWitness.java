@@ -1,0 +1,189 @@
+package io.acko.application.pod.witness;
+
+import io.acko.application.pod.PodPorts;
+import io.acko.application.pod.PodTask;
+import io.acko.domain.aerospike.config.ServerConfig;
+import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.api.PersistedKey;
+import io.acko.domain.pod.InfoReply;
+import io.acko.domain.pod.witness.ClusterSighting;
+import io.acko.domain.pod.witness.WitnessAttempts;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Asks the pod's own server once a second, and keeps the witnesses on its volumes true. It also
+ * notes the server's {@code min-cluster-size} for the pod's next server. The task ends only if the
+ * pod stores no records.
+ */
+public final class KeepWitness implements PodTask<Boolean> {
+  private static final Duration PERIOD = Duration.ofSeconds(1);
+  private static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(1);
+  private static final String CLUSTER_KEY = "cluster-stable:ignore-migrations=true";
+
+  /** A server's buffers reach the file within {@code flush-max-ms}, by default 1 s. */
+  private static final Duration FLUSH_DELAY = Duration.ofSeconds(2);
+
+  private final PodPorts ports;
+  private final OwnServer server;
+  private final List<NamespaceKeeper> namespaces;
+  private final Map<PersistedKey, String> noted = new TreeMap<>();
+  private ClusterSighting cluster = ClusterSighting.NONE;
+  private WitnessAttempts attempts = WitnessAttempts.DUE;
+  private Optional<String> flushedCluster = Optional.empty();
+  private Optional<Duration> flushAt = Optional.empty();
+  private boolean hasResponded;
+
+  public KeepWitness(PodPorts ports) {
+    this.ports = ports;
+    this.server = new OwnServer(ports);
+    this.namespaces =
+        ports.ownConf().storedNamespaces().stream()
+            .map(namespace -> new NamespaceKeeper(ports, namespace))
+            .toList();
+  }
+
+  @Override
+  public Next<Boolean> step() {
+    if (namespaces.isEmpty()) {
+      return new Done<>(true);
+    }
+    flushIfDue();
+    Optional<Integer> minimum =
+        server
+            .ask("get-config:context=service")
+            .fields()
+            .flatMap(settings -> settings.number(ServerConfig.MIN_CLUSTER_SIZE).known());
+    if (minimum.isEmpty()) {
+      return new Wait<>(PERIOD);
+    }
+    removeMarkersOfErasure();
+    note(PersistedKey.LAST_MINIMUM, minimum.get() + "\n");
+    if (!followCluster()) {
+      return new Wait<>(PERIOD);
+    }
+    boolean isSettled = true;
+    for (NamespaceKeeper namespace : namespaces) {
+      isSettled &= checkWrites(namespace, minimum.get());
+    }
+    note(PersistedKey.TIMEOUT_COUNTS, counts());
+    isSettled &= actOnStability(minimum.get());
+    return isSettled && flushAt.isEmpty() ? new Idle<>(PERIOD) : new Wait<>(PERIOD);
+  }
+
+  /** A server opens its port after it has written the headers of its files. */
+  private void removeMarkersOfErasure() {
+    if (!hasResponded) {
+      paths().forEach(path -> ports.files().delete(path + PersistedKey.EMPTIED_DATA_FILE.key()));
+      hasResponded = true;
+    }
+  }
+
+  private void note(PersistedKey file, String text) {
+    if (!text.equals(noted.get(file)) && ports.files().write(file.key(), text)) {
+      noted.put(file, text);
+    }
+  }
+
+  private String counts() {
+    return namespaces.stream()
+        .map(one -> one.lateDeletes().counts().text(one.namespace().name()))
+        .collect(Collectors.joining());
+  }
+
+  /** Returns false if the server has not responded. */
+  private boolean followCluster() {
+    InfoReply reply = server.ask(CLUSTER_KEY);
+    Optional<String> key = reply.clusterKey();
+    if (reply.text().isEmpty() || cluster.isStill(key)) {
+      return reply.text().isPresent();
+    }
+    Optional<Integer> size =
+        key.isEmpty()
+            ? Optional.of(0)
+            : server.ask("statistics").fields().flatMap(all -> all.number("cluster_size").known());
+    if (size.isEmpty()) {
+      return false;
+    }
+    Duration now = ports.clock().elapsed();
+    namespaces.forEach(one -> one.onClusterChange(cluster, key, size.get(), now));
+    if (key.isPresent()) {
+      cluster = cluster.joined(key.get(), size.get(), now);
+      attempts = WitnessAttempts.DUE;
+    } else {
+      cluster = cluster.lost(now);
+    }
+    return true;
+  }
+
+  /** Returns whether nothing is left to do for the namespace. */
+  private boolean checkWrites(NamespaceKeeper keeper, int minimum) {
+    Optional<InfoFields> fields = server.ask("namespace/" + keeper.namespace().name()).fields();
+    if (fields.isEmpty()) {
+      return false;
+    }
+    Duration now = ports.clock().elapsed();
+    if (keeper.onResponse(fields.get(), minimum, cluster, now)) {
+      attempts = WitnessAttempts.DUE;
+    }
+    if (keeper.lateDeletes().isInQuestion(now) && doAllMembersRespond()) {
+      keeper.onAllMembersResponded();
+    }
+    return !keeper.lateDeletes().isInQuestion(now) && !keeper.lateDeletes().owesNote();
+  }
+
+  private boolean doAllMembersRespond() {
+    List<Supplier<Boolean>> questions =
+        ports.peers().stream().<Supplier<Boolean>>map(host -> () -> isMember(host)).toList();
+    return cluster.isCompleteWith(
+        ports.network().inParallel(questions).stream().filter(isMember -> isMember).count());
+  }
+
+  private boolean isMember(String host) {
+    try (var peer = ports.network().connect(ports.pod().serverOn(host), MEMBER_TIMEOUT)) {
+      return cluster.isStill(peer.ask(CLUSTER_KEY, MEMBER_TIMEOUT).clusterKey());
+    }
+  }
+
+  /** Returns whether nothing is left to do until the server reports something new. */
+  private boolean actOnStability(int minimum) {
+    boolean needsFlush = !flushedCluster.equals(cluster.key());
+    if (!needsFlush && !attempts.arePending(minimum)) {
+      return true;
+    }
+    InfoReply reply = server.ask("cluster-stable:ignore-migrations=false");
+    if (reply.clusterKey().isEmpty()) {
+      return reply.text().isPresent();
+    }
+    if (needsFlush) {
+      flushedCluster = cluster.key();
+      flushAt = Optional.of(ports.clock().elapsed().plus(FLUSH_DELAY));
+    }
+    if (attempts.arePending(minimum)) {
+      boolean isRecorded = attempts.isDueInThisRound() && new RecordWitness(ports).run();
+      attempts = isRecorded ? WitnessAttempts.SUCCEEDED : attempts.afterRound();
+    }
+    return !attempts.arePending(minimum);
+  }
+
+  /**
+   * A server leaves its writes in the page cache. After a fill, those include records that the next
+   * pod is about to discard.
+   */
+  private void flushIfDue() {
+    if (flushAt.filter(due -> ports.clock().elapsed().compareTo(due) >= 0).isPresent()) {
+      paths().forEach(ports.storage()::flushInBackground);
+      flushAt = Optional.empty();
+    }
+  }
+
+  private Stream<String> paths() {
+    return namespaces.stream().flatMap(one -> one.namespace().paths().stream());
+  }
+}

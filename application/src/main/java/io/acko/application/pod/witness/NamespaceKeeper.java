@@ -1,0 +1,65 @@
+package io.acko.application.pod.witness;
+
+import io.acko.application.pod.PodPorts;
+import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.pod.StoredNamespace;
+import io.acko.domain.pod.witness.ClusterSighting;
+import io.acko.domain.pod.witness.LateDeleteWatch;
+import io.acko.domain.pod.witness.NoteChange;
+import io.acko.domain.pod.witness.WitnessRules;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The part of {@link KeepWitness} that concerns the notes of one namespace. */
+final class NamespaceKeeper {
+  private final String pod;
+  private final StoredNamespace namespace;
+  private final WitnessFiles files;
+  private LateDeleteWatch lateDeletes = LateDeleteWatch.NEW;
+  private boolean canWriteAlone;
+
+  NamespaceKeeper(PodPorts ports, StoredNamespace namespace) {
+    this.pod = ports.pod().name();
+    this.namespace = namespace;
+    this.files = new WitnessFiles(ports);
+  }
+
+  StoredNamespace namespace() {
+    return namespace;
+  }
+
+  LateDeleteWatch lateDeletes() {
+    return lateDeletes;
+  }
+
+  /** Takes a change of the cluster. The key is empty and the size 0 if the server has none. */
+  void onClusterChange(ClusterSighting old, Optional<String> key, int size, Duration now) {
+    take(lateDeletes.onClusterChange(old, size, now));
+    key.flatMap(joined -> WitnessRules.onNewCluster(pod, old.key(), joined, files.read(namespace)))
+        .ifPresent(this::apply);
+  }
+
+  /** Takes a response to {@code namespace/NAME}. Returns whether a new witness is due. */
+  boolean onResponse(InfoFields fields, int minimum, ClusterSighting cluster, Duration now) {
+    take(lateDeletes.onResponse(pod, fields, files.read(namespace), cluster, now));
+    boolean couldWriteAlone = canWriteAlone;
+    canWriteAlone = WitnessRules.canWriteAlone(minimum, fields);
+    if (canWriteAlone) {
+      WitnessRules.whileWritingAlone(files.read(namespace)).ifPresent(this::apply);
+    }
+    return couldWriteAlone && !canWriteAlone;
+  }
+
+  void onAllMembersResponded() {
+    lateDeletes = lateDeletes.afterAllMembersResponded();
+  }
+
+  private void take(LateDeleteWatch.Step step) {
+    lateDeletes = step.next();
+    step.change().ifPresent(this::apply);
+  }
+
+  private void apply(NoteChange change) {
+    files.apply(namespace, change);
+  }
+}

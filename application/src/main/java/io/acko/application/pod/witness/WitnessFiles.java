@@ -1,0 +1,94 @@
+package io.acko.application.pod.witness;
+
+import io.acko.application.pod.PodPorts;
+import io.acko.application.port.pod.TextFiles;
+import io.acko.domain.api.PersistedKey;
+import io.acko.domain.pod.StorageKind;
+import io.acko.domain.pod.StoredNamespace;
+import io.acko.domain.pod.erasure.StorageHeader;
+import io.acko.domain.pod.witness.NoteChange;
+import io.acko.domain.pod.witness.StoredNotes;
+import io.acko.domain.pod.witness.StoredWitness;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads and writes the witnesses of a namespace, beside a file or in the header of a device. */
+public final class WitnessFiles {
+  private static final String SUFFIX = PersistedKey.WITNESS.key();
+
+  private final PodPorts ports;
+
+  public WitnessFiles(PodPorts ports) {
+    this.ports = ports;
+  }
+
+  public StoredNotes read(StoredNamespace namespace) {
+    List<StoredWitness> witnesses = namespace.paths().stream().map(this::read).toList();
+    return new StoredNotes(
+        witnesses,
+        witnesses.getFirst().isAbsent() && ports.files().exists(namespace.firstPath() + SUFFIX));
+  }
+
+  public StoredWitness read(String path) {
+    Optional<String> content =
+        isDevice(path)
+            ? ports
+                .storage()
+                .read(path, StoredWitness.DEVICE_OFFSET, StoredWitness.DEVICE_LENGTH)
+                .map(StorageHeader::textBeforeZero)
+            : ports.files().read(path + SUFFIX);
+    return StoredWitness.read(content.orElse(""));
+  }
+
+  /** Returns whether the change has reached the disk. */
+  public boolean apply(StoredNamespace namespace, NoteChange change) {
+    List<String> paths = namespace.paths();
+    return switch (change) {
+      case NoteChange.First(StoredWitness witness) ->
+          store(namespace, List.of(paths.getFirst()), witness);
+      case NoteChange.Each(StoredWitness witness) -> store(namespace, paths, witness);
+      case NoteChange.OnlyFirst(StoredWitness witness) ->
+          store(namespace, paths.subList(1, paths.size()), StoredWitness.NONE)
+              && store(namespace, List.of(paths.getFirst()), witness);
+    };
+  }
+
+  private boolean store(StoredNamespace namespace, List<String> paths, StoredWitness witness) {
+    boolean isStored = true;
+    for (String path : paths) {
+      isStored &=
+          isDevice(path)
+              ? storeInHeader(namespace.name(), path, witness)
+              : storeInFile(path + SUFFIX, witness);
+    }
+    return isStored;
+  }
+
+  /** The names of devices can change in a reboot, so the device must be the namespace's. */
+  private boolean storeInHeader(String namespace, String path, StoredWitness witness) {
+    byte[] page =
+        Arrays.copyOf(witness.text().getBytes(StandardCharsets.UTF_8), StoredWitness.DEVICE_LENGTH);
+    return header(path).filter(header -> header.isOf(namespace)).isPresent()
+        && ports.storage().write(path, StoredWitness.DEVICE_OFFSET, page);
+  }
+
+  /** Writes in place: on a full disk that still ends the old witness, which a rename would not. */
+  private boolean storeInFile(String file, StoredWitness witness) {
+    TextFiles files = ports.files();
+    if (witness.isAbsent()) {
+      return !files.exists(file) || (files.delete(file) && files.sync(file));
+    }
+    return files.write(file, witness.text() + "\n") && files.sync(file);
+  }
+
+  /** Returns the header of a file or device, or empty if it cannot be read. */
+  public Optional<StorageHeader> header(String path) {
+    return ports.storage().read(path, 0, StorageHeader.LENGTH).map(StorageHeader::new);
+  }
+
+  private boolean isDevice(String path) {
+    return ports.storage().kind(path) == StorageKind.DEVICE;
+  }
+}

@@ -1,0 +1,13 @@
+package io.acko.domain.pod.witness;
+
+/** A write to the {@link StoredNotes} of a namespace. {@link StoredWitness#NONE} removes one. */
+public sealed interface NoteChange {
+  /** Replaces the witness of the first file. */
+  record First(StoredWitness witness) implements NoteChange {}
+
+  /** Replaces the witness of every file. */
+  record Each(StoredWitness witness) implements NoteChange {}
+
+  /** Removes the witnesses of the other files, and then replaces that of the first. */
+  record OnlyFirst(StoredWitness witness) implements NoteChange {}
+}

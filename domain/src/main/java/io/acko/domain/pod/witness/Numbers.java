@@ -1,0 +1,17 @@
+package io.acko.domain.pod.witness;
+
+import io.acko.domain.aerospike.info.InfoFields;
+import java.util.stream.Stream;
+
+/** Reads counters from a response, after one check that it has them all. */
+final class Numbers {
+  private Numbers() {}
+
+  static boolean areIn(InfoFields fields, String... keys) {
+    return Stream.of(keys).allMatch(key -> fields.count(key).known().isPresent());
+  }
+
+  static long get(InfoFields fields, String key) {
+    return fields.count(key).known().orElseThrow();
+  }
+}
