@@ -4,6 +4,8 @@ import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.pod.migration.HoldDeadline;
+import io.acko.domain.pod.migration.MigrationTimes;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
 import java.util.Map;
@@ -38,29 +40,10 @@ public final class MigrationAgent {
   public static final String PORT_VARIABLE = "ACKO_SERVICE_PORT";
 
   /** The longest time that the hook waits for the other nodes to confirm a hold. */
-  public static final Duration HOOK_TIMEOUT = Duration.ofSeconds(5);
-
-  /**
-   * If another node refuses a hold, the hook repeats its request after this time. The time is
-   * longer than the one second between two checks of that node's agent.
-   */
-  public static final Duration HOOK_RETRY = Duration.ofMillis(1_200);
-
-  /** A hold ends after this time if no pod leaves. */
-  public static final Duration DEPARTURE_TIMEOUT = Duration.ofMinutes(2);
-
-  /**
-   * A pod can be asked for a hold although its own time limit for holds is 0, which forbids them.
-   * The pod then ends the hold this long after the other pod has left. It does not end the hold at
-   * once, because it may have read an outdated limit.
-   */
-  public static final Duration UNCONFIRMED_HOLD = Duration.ofSeconds(30);
-
-  /** A higher speed ends after this time, unless the operator requests it again. */
-  public static final Duration MAX_SPEED_TIME = Duration.ofMinutes(30);
+  public static final Duration HOOK_TIMEOUT = MigrationTimes.HOOK_TIMEOUT;
 
   static final String DIRECTORY = ObjectNames.MIGRATION_HOLD_DIRECTORY;
-  static final String FILE = "seconds";
+  static final String FILE = HoldDeadline.FILE_NAME;
 
   /**
    * The file with the agent's state and the settings to restore. Each start of the server removes
@@ -88,19 +71,19 @@ public final class MigrationAgent {
                   Map.entry("UNANSWERED_FILE", ServerProbes.UNANSWERED_FILE),
                   Map.entry("SCRIPT_VARIABLE", VARIABLE),
                   Map.entry("SURPLUS_VARIABLE", SurplusScript.VARIABLE),
-                  Map.entry("ANNOTATION_FILE", DIRECTORY + "/" + FILE),
+                  Map.entry("ANNOTATION_FILE", HoldDeadline.ANNOTATION_FILE),
                   Map.entry("CONFIG_MAP_KEY", StartupFiles.MIGRATION_HOLD),
                   Map.entry("INFO_FUNCTION", ShellScript.INFO_FUNCTION),
                   Map.entry("AWAIT_FILL_FUNCTION", AWAIT_FILL_FUNCTION),
                   Map.entry("HOLD_BASE", MigrationRequest.HOLD_BASE),
                   Map.entry("LAST_VALUE", MigrationRequest.LAST_VALUE),
-                  Map.entry("RETRY_SECONDS", HOOK_RETRY.toMillis() / 1_000.0),
+                  Map.entry("RETRY_SECONDS", MigrationTimes.HOOK_RETRY.toMillis() / 1_000.0),
                   Map.entry("RESTORE_VALUE", MigrationRequest.RESTORE.value()),
                   Map.entry("FASTEST_VALUE", MigrationRequest.FASTEST.value()),
-                  Map.entry("HOOK_SECONDS", HOOK_TIMEOUT.toSeconds()),
-                  Map.entry("UNCONFIRMED_SECONDS", UNCONFIRMED_HOLD.toSeconds()),
-                  Map.entry("DEPARTURE_SECONDS", DEPARTURE_TIMEOUT.toSeconds()),
-                  Map.entry("SPEED_SECONDS", MAX_SPEED_TIME.toSeconds())));
+                  Map.entry("HOOK_SECONDS", MigrationTimes.HOOK_TIMEOUT.toSeconds()),
+                  Map.entry("UNCONFIRMED_SECONDS", MigrationTimes.UNCONFIRMED_HOLD.toSeconds()),
+                  Map.entry("DEPARTURE_SECONDS", MigrationTimes.DEPARTURE_TIMEOUT.toSeconds()),
+                  Map.entry("SPEED_SECONDS", MigrationTimes.MAX_SPEED_TIME.toSeconds())));
 
   private MigrationAgent() {}
 

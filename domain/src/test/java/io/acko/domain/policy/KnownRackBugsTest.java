@@ -12,8 +12,8 @@ import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.json.JsonValue;
-import io.acko.domain.manifest.MigrationAgent;
 import io.acko.domain.plan.WriteStep;
+import io.acko.domain.pod.migration.MigrationTimes;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.IntOrPercent;
 import io.acko.domain.spec.ObjectKind;
@@ -60,7 +60,7 @@ class KnownRackBugsTest {
     JsonObject brief =
         Doc.of(
             "{podSpec: {terminationGracePeriodSeconds: %d}}"
-                .formatted(MigrationAgent.HOOK_TIMEOUT.toSeconds() + 2));
+                .formatted(MigrationTimes.HOOK_TIMEOUT.toSeconds() + 2));
     TestCluster hurried =
         TestCluster.stable(ClusterSpec.read(Clusters.specDocument(3).overlaidBy(brief)))
             .withAgents();

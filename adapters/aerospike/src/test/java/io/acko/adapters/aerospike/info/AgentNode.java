@@ -1,8 +1,10 @@
 package io.acko.adapters.aerospike.info;
 
+import static io.acko.domain.pod.migration.MigrationSetting.LIMIT;
+import static io.acko.domain.pod.migration.MigrationSetting.THREADS;
 import static org.awaitility.Awaitility.await;
 
-import io.acko.adapters.simulation.aerospike.AgentServer;
+import io.acko.domain.pod.migration.MigrationSetting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -11,8 +13,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
-/** A server whose cluster and clock a test sets, for both the agent's script and its model. */
-final class AgentNode implements AgentServer {
+/** A server whose cluster and clock a test sets, for both the agent's script and its use case. */
+final class AgentNode {
   /** Enough for the script to end its current step and take another one. */
   private static final int READS_TO_SETTLE = 10;
 
@@ -22,47 +24,37 @@ final class AgentNode implements AgentServer {
   private int writeQueue;
   private int writesUntilFailure = Integer.MAX_VALUE;
 
+  record Statistics(int size, String key, boolean migrates, Duration uptime) {}
+
   /** No value is a default, so restoring a default fails. */
   AgentNode() {
     set(LIMIT, 7);
     set(THREADS, 3);
-    namespaces().forEach(name -> set(Setting.sleepOf(name), 50));
+    namespaces().forEach(name -> set(MigrationSetting.sleepOf(name), 50));
   }
 
-  @Override
-  public synchronized int get(Setting setting) {
+  synchronized int get(MigrationSetting setting) {
     return config.getOrDefault(path(setting), -1);
   }
 
-  @Override
-  public synchronized void set(Setting setting, int value) {
+  synchronized void set(MigrationSetting setting, int value) {
     config.put(path(setting), value);
   }
 
-  private static String path(Setting setting) {
-    return setting.namespace().map("namespace;namespace="::concat).orElse("service")
-        + ";"
-        + setting.name();
+  private static String path(MigrationSetting setting) {
+    return setting.context() + ";" + setting.name();
   }
 
-  @Override
-  public List<String> namespaces() {
+  List<String> namespaces() {
     return List.of("a", "b");
   }
 
-  @Override
-  public synchronized Statistics statistics() {
+  synchronized Statistics statistics() {
     return statistics;
   }
 
-  @Override
-  public boolean isStable() {
+  private boolean isStable() {
     return !statistics().migrates();
-  }
-
-  @Override
-  public boolean isRunning() {
-    return true;
   }
 
   synchronized void cluster(int size, String key, boolean migrates) {
@@ -95,7 +87,7 @@ final class AgentNode implements AgentServer {
   synchronized String settings() {
     String sleep =
         namespaces().stream()
-            .map(name -> String.valueOf(get(Setting.sleepOf(name))))
+            .map(name -> String.valueOf(get(MigrationSetting.sleepOf(name))))
             .distinct()
             .collect(Collectors.joining(","));
     return get(LIMIT) + "/" + get(THREADS) + "/" + sleep;

@@ -1,15 +1,21 @@
 package io.acko.adapters.aerospike.info;
 
-import static io.acko.adapters.simulation.aerospike.AgentServer.LIMIT;
-import static io.acko.adapters.simulation.aerospike.AgentServer.THREADS;
+import static io.acko.domain.pod.migration.MigrationSetting.LIMIT;
+import static io.acko.domain.pod.migration.MigrationSetting.THREADS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.aerospike.PreStopHook;
-import io.acko.adapters.simulation.aerospike.SimulatedMigrationAgent;
-import io.acko.adapters.simulation.kubernetes.ProjectedFiles;
+import io.acko.application.pod.PodTask;
+import io.acko.application.pod.migration.ControlMigrations;
+import io.acko.application.pod.migration.RequestHolds;
+import io.acko.domain.aerospike.info.HostAndPort;
 import io.acko.domain.aerospike.info.MigrationRequest;
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.manifest.MigrationAgent;
 import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.pod.PodPaths;
+import io.acko.domain.pod.migration.HoldDeadline;
+import io.acko.domain.pod.migration.MigrationTimes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import org.junit.jupiter.api.AfterEach;
@@ -28,10 +34,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs one table of cases on the script of the migration agent and on its model. */
+/** Runs one table of cases on the script of the migration agent and on its use cases. */
 class MigrationAgentTest {
+  private static final String STATE_FILE = "/etc/aerospike/demo-0-0.migrations";
   private static final Map<String, String> SETTINGS = Map.of("own", "7/3/50", "held", "0/0/50");
   private static final Map<String, MigrationRequest> REQUESTS =
       Map.of(
@@ -52,6 +60,11 @@ class MigrationAgentTest {
     final AgentNode node = new AgentNode();
     final AgentNode leaving = new AgentNode();
     boolean hasAgent = true;
+    volatile UnaryOperator<String> forgery = UnaryOperator.identity();
+
+    String respond(String command) {
+      return forgery.apply(node.respond(command));
+    }
 
     abstract void annotate(String text) throws IOException;
 
@@ -64,10 +77,111 @@ class MigrationAgentTest {
 
     abstract void letAgentAct();
 
+    /** Lets the agent act, and fails unless that makes the condition true. */
+    abstract void awaitThat(Callable<Boolean> condition) throws Exception;
+
+    abstract void removeAnnotationFile() throws IOException;
+
+    abstract String readStateFile() throws IOException;
+
+    abstract void writeStateFile(String text) throws IOException;
+
     @ParameterizedTest(name = "{0}")
     @CsvFileSource(resources = "migration-agent-cases.csv", delimiter = '|')
     void followsTheProtocol(String name, String steps) throws Exception {
       run(steps);
+    }
+
+    @Test
+    void unreadableAnnotationDoesNotEndAHold() throws Exception {
+      run("configMap 0; away");
+
+      removeAnnotationFile();
+
+      run("after 600; is held");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void continuesWhenItIsKilledAfterAnyWrite(int writes) throws Exception {
+      killAfter(writes, () -> node.set(LIMIT, MigrationRequest.holdUntil(3).value()));
+      run("migrating 2 B; is held");
+
+      killAfter(writes, () -> node.cluster(3, "C", true));
+      run("is own");
+    }
+
+    private void killAfter(int writes, Runnable cause) throws Exception {
+      node.failAfter(writes);
+      cause.run();
+      awaitThat(node::fails);
+      kill();
+      node.failAfter(Integer.MAX_VALUE);
+      letAgentAct();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 10})
+    void growingWriteQueueSlowsDownTheSendersToo(int blocks) throws Exception {
+      leaving.set(LIMIT, MigrationRequest.FASTEST.value());
+      run("fast");
+
+      node.writeQueue(blocks);
+
+      run("after 1; is own");
+      awaitThat(() -> leaving.get(LIMIT) == MigrationRequest.RESTORE.value());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {MigrationRequest.THREADS, "cluster_size", "cluster_key", "uptime"})
+    void malformedResponseEndsNoHold(String field) throws Exception {
+      run("away");
+
+      forgery = response -> response.replaceAll(field + "=[0-9A-F]+", field + "=x");
+      run("migrating 3 C; is held");
+      forgery = UnaryOperator.identity();
+
+      run("after 1; is own");
+    }
+
+    @Test
+    void writesTheStateFileInTheStoredFormat() throws Exception {
+      run("fast");
+      assertThat(readStateFile()).startsWith("fast 7 168 3600 0 B\n").endsWith("\n");
+      assertThat(readStateFile().lines().skip(1))
+          .containsExactlyInAnyOrder(
+              "service;migrate-threads 3 8",
+              "namespace;namespace=a;migrate-sleep 50 0",
+              "namespace;namespace=b;migrate-sleep 50 0");
+
+      run("migrating 2 B; hold 3; after 5");
+      assertThat(readStateFile()).isEqualTo("away 7 0 3600 3 B\nservice;migrate-threads 3 0\n");
+
+      run("migrating 3 C");
+      assertThat(readStateFile()).isEqualTo("idle 7 7 3605 3 B\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"restoring 9 0 10 3 0, 9/5/50", "idle 0 0 0 0 0, 0/5/50", "away 9 0 10 4 0, held"})
+    void continuesFromAStoredStateFile(String state, String settings) throws Exception {
+      run("noAgent; limit 0; threads 0");
+      writeStateFile(state + "\nservice;migrate-threads 5 0\n");
+      hasAgent = true;
+
+      run("kill; is " + settings);
+    }
+
+    /**
+     * A known fault: the state file has the second speed, and the server still has the first one.
+     * The next agent takes the first speed's threads for the server's own.
+     */
+    @Test
+    void losesTheOwnThreadsIfItIsKilledBetweenTwoSpeeds() throws Exception {
+      run("fast; noAgent; request FASTER");
+      writeStateFile(readStateFile().replace("migrate-threads 3 8", "migrate-threads 3 3"));
+      hasAgent = true;
+
+      run("kill; is 163/3/0; stable 3 B; is 7/8/50");
     }
 
     void run(String steps) throws Exception {
@@ -123,47 +237,136 @@ class MigrationAgentTest {
     }
   }
 
+  /** Also has the cases that need an exact order of events. */
   @Nested
-  class InTheModel extends Contract {
-    private String annotation = "unlimited";
-    private Optional<String> configMap = Optional.empty();
-    private final SimulatedMigrationAgent agent = new SimulatedMigrationAgent(node, this::maxHold);
+  class InJava extends Contract {
+    private final InMemoryPod pod = new InMemoryPod("demo-0-0", this::respond);
+    private final InMemoryPod leavingPod = new InMemoryPod("demo-0-1", leaving::respond);
+    private ControlMigrations agent;
 
-    private Optional<Duration> maxHold() {
-      return ProjectedFiles.migrationHold(annotation, () -> configMap);
+    InJava() {
+      pod.addPeer("demo-0-1.demo", InMemoryPod.SERVICE_PORT, leaving::respond);
+      leavingPod.addPeer("demo-0-0.demo", InMemoryPod.SERVICE_PORT, this::respond);
+      annotate("unlimited");
+      agent = new ControlMigrations(pod.ports());
+      letAgentAct();
     }
 
     @Override
     void annotate(String text) {
-      annotation = text;
+      List.of(pod, leavingPod).forEach(one -> one.files.put(HoldDeadline.ANNOTATION_FILE, text));
+    }
+
+    @Override
+    void removeAnnotationFile() {
+      pod.files.remove(HoldDeadline.ANNOTATION_FILE);
     }
 
     @Override
     void setInConfigMap(String text) {
-      configMap = Optional.of(text);
+      String path = PodPaths.inConfigMap(StartupFiles.MIGRATION_HOLD);
+      List.of(pod, leavingPod).forEach(one -> one.files.put(path, text));
+    }
+
+    @Override
+    String readStateFile() {
+      return pod.read(STATE_FILE).orElseThrow();
+    }
+
+    @Override
+    void writeStateFile(String text) {
+      pod.files.put(STATE_FILE, text);
     }
 
     @Override
     void runHook() {
-      PreStopHook hook = new PreStopHook(leaving, List.of(node), maxHold());
-      while (!hook.poll()) {
-        if (hasAgent) {
-          agent.step();
-        }
-      }
+      leavingPod.run(new RequestHolds(leavingPod.ports()), this::letAgentAct);
+      assertThat(leavingPod.openConnections).isZero();
     }
 
-    /** The script must behave as if it had not been killed, so the model just continues. */
     @Override
-    void kill() {}
+    void kill() {
+      agent = new ControlMigrations(pod.ports());
+    }
 
     @Override
     void letAgentAct() {
-      agent.step();
+      if (hasAgent) {
+        agent.step();
+      }
+    }
+
+    @Override
+    void awaitThat(Callable<Boolean> condition) throws Exception {
+      letAgentAct();
+      assertThat(condition.call()).isTrue();
+    }
+
+    @Test
+    void isIdleOnlyWhileTheServerHasItsOwnSettings() throws Exception {
+      assertThat(agent.step()).isInstanceOf(PodTask.Idle.class);
+      run("away");
+      assertThat(agent.step()).isInstanceOf(PodTask.Wait.class);
+      run("migrating 3 C");
+      assertThat(agent.step()).isInstanceOf(PodTask.Idle.class);
+
+      assertThat(pod.openConnections).isOne();
+      assertThat(pod.log)
+          .containsExactly(
+              "aerospike-migrations: holding migrations while a pod is away",
+              "aerospike-migrations: restored the migration settings, because the cluster has 3 nodes");
+    }
+
+    @Test
+    void fullDiskDoesNotStopTheAgent() throws Exception {
+      pod.isDiskFull = true;
+
+      run("away; migrating 3 C; is own; fast; stable 3 B; is own");
+    }
+
+    @Test
+    void hookAsksNothingIfItsServerHasNeverResponded() throws Exception {
+      leavingPod.files.put(PersistedKey.UNANSWERED.key(), "");
+
+      run("hook own");
+    }
+
+    @Test
+    void hookUsesTheAdminPortIfTheServicePortFails() throws Exception {
+      leavingPod.servers.remove(new HostAndPort("demo-0-0.demo", InMemoryPod.SERVICE_PORT));
+      leavingPod.servers.put(
+          new HostAndPort("demo-0-0.demo", InMemoryPod.ADMIN_PORT), this::respond);
+
+      run("hook held");
+    }
+
+    @Test
+    void hookRepeatsARefusedRequestWhileAnotherNodeIsSilent() {
+      leavingPod.addSeed("demo-0-2.demo");
+      leavingPod.silentHosts.add("demo-0-2.demo");
+      node.cluster(3, "A", /* migrates= */ true);
+
+      leavingPod.run(
+          new RequestHolds(leavingPod.ports()),
+          () -> {
+            letAgentAct();
+            node.cluster(3, "A", /* migrates= */ false);
+          });
+
+      assertThat(node.settings()).isEqualTo(SETTINGS.get("held"));
+      assertThat(leavingPod.elapsed())
+          .isBetween(MigrationTimes.HOOK_RETRY.plusSeconds(2), MigrationTimes.HOOK_TIMEOUT);
+    }
+
+    @Test
+    void hookWithoutAnAnswerEndsOnTime() throws Exception {
+      run("noAgent; hook own");
+
+      assertThat(leavingPod.elapsed()).isEqualTo(MigrationTimes.HOOK_TIMEOUT);
     }
   }
 
-  /** Also has the cases that the model cannot express. */
+  /** Also has the cases that only concern a shell. */
   @Nested
   @Tag("full")
   class InBash extends Contract {
@@ -172,11 +375,10 @@ class MigrationAgentTest {
     private final AerospikeEndpoint nodeAddress;
     private final AerospikeEndpoint leavingAddress;
     private final AgentScripts scripts;
-    private volatile UnaryOperator<String> forgery = UnaryOperator.identity();
 
     InBash(@TempDir Path folder) throws IOException {
       this.folder = folder;
-      nodeAddress = servers.startOther("demo-0-0", command -> forgery.apply(node.respond(command)));
+      nodeAddress = servers.startOther("demo-0-0", this::respond);
       leavingAddress = servers.startOther("demo-0-1", leaving::respond);
       scripts = new AgentScripts(folder, List.of(nodeAddress, leavingAddress));
     }
@@ -222,32 +424,24 @@ class MigrationAgentTest {
       node.awaitScript();
     }
 
-    @Test
-    void unreadableAnnotationDoesNotEndAHold() throws Exception {
-      run("configMap 0; away");
+    @Override
+    void awaitThat(Callable<Boolean> condition) {
+      AgentNode.awaitThat(condition);
+    }
 
+    @Override
+    void removeAnnotationFile() throws IOException {
       Files.delete(folder.resolve("seconds"));
-
-      run("after 600; is held");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void continuesWhenItIsKilledAfterAnyWrite(int writes) throws Exception {
-      killAfter(writes, () -> node.set(LIMIT, MigrationRequest.holdUntil(3).value()));
-      run("migrating 2 B; is held");
-
-      killAfter(writes, () -> node.cluster(3, "C", true));
-      run("is own");
+    @Override
+    String readStateFile() throws IOException {
+      return Files.readString(folder.resolve("demo-0-0.migrations"));
     }
 
-    private void killAfter(int writes, Runnable cause) throws IOException {
-      node.failAfter(writes);
-      cause.run();
-      AgentNode.awaitThat(node::fails);
-      kill();
-      node.failAfter(Integer.MAX_VALUE);
-      letAgentAct();
+    @Override
+    void writeStateFile(String text) throws IOException {
+      Files.writeString(folder.resolve("demo-0-0.migrations"), text);
     }
 
     @ParameterizedTest
@@ -289,18 +483,6 @@ class MigrationAgentTest {
 
     private String plantedCommand() {
       return "a[$(>" + folder.resolve("ran") + ")]";
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {2, 10})
-    void growingWriteQueueSlowsDownTheSendersToo(int blocks) throws Exception {
-      leaving.set(LIMIT, MigrationRequest.FASTEST.value());
-      run("fast");
-
-      node.writeQueue(blocks);
-
-      run("after 1; is own");
-      AgentNode.awaitThat(() -> leaving.get(LIMIT) == MigrationRequest.RESTORE.value());
     }
   }
 }

@@ -14,39 +14,10 @@ final class MeshAgentServer implements AgentServer {
 
   private final Mesh mesh;
   private final Server server;
-  private boolean scheduled;
 
   MeshAgentServer(Mesh mesh, Server server) {
     this.mesh = mesh;
     this.server = server;
-  }
-
-  /**
-   * Runs a step of the agent once a second, like the real script. While the agent is idle, no steps
-   * run until a setting of the server changes.
-   */
-  void run(SimulatedMigrationAgent agent) {
-    server.onReconfigured(() -> schedule(agent));
-  }
-
-  private void schedule(SimulatedMigrationAgent agent) {
-    if (scheduled) {
-      return;
-    }
-    scheduled = true;
-    long now = mesh.time().now();
-    mesh.time().at(now + POLL_MILLIS - (now - server.started()) % POLL_MILLIS, () -> poll(agent));
-  }
-
-  private void poll(SimulatedMigrationAgent agent) {
-    if (!server.isRunning()) {
-      return;
-    }
-    agent.step();
-    scheduled = false;
-    if (!agent.isIdle()) {
-      schedule(agent);
-    }
   }
 
   /** Tests a condition once a second while the server runs, and does something once it holds. */
@@ -64,19 +35,6 @@ final class MeshAgentServer implements AgentServer {
                 everySecondUntil(condition, then);
               }
             });
-  }
-
-  /** Returns the other servers that the pod can reach by their names. */
-  List<AgentServer> peers() {
-    if (!mesh.resolvesNames()) {
-      return List.of();
-    }
-    return mesh.running().stream()
-        .filter(
-            other ->
-                other != server && other.isOpen() && !other.isCutOff() && other.isPeerOf(server))
-        .<AgentServer>map(other -> new MeshAgentServer(mesh, other))
-        .toList();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.acko.adapters.simulation.kubernetes;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.pod.migration.HoldDeadline;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
@@ -14,8 +15,6 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +27,6 @@ public final class ProjectedFiles implements StoreChange.Listener {
   public static final Duration SYNC_PERIOD = Duration.ofMinutes(1);
 
   private static final Duration ANNOTATION_DELAY = Duration.ofSeconds(1);
-  private static final Pattern SECONDS = Pattern.compile("0|[1-9][0-9]{0,11}");
 
   private final SimulationEngine engine;
   private final Map<String, NavigableMap<Instant, JsonObject>> configMaps = new TreeMap<>();
@@ -101,21 +99,9 @@ public final class ProjectedFiles implements StoreChange.Listener {
    * holds, and empty means no deadline.
    */
   public Optional<Duration> migrationHold(StoredObject pod, Instant time) {
-    return migrationHold(
-        annotation(pod, ObjectNames.MIGRATION_HOLD, time).orElse(""),
-        () -> configMapEntry(pod, StartupFiles.MIGRATION_HOLD, time));
-  }
-
-  /**
-   * Reads the deadline of a hold from the annotation, or else from the ConfigMap entry, as the
-   * migration agent's script does. A value that is not a number means no deadline.
-   */
-  public static Optional<Duration> migrationHold(
-      String annotation, Supplier<Optional<String>> configMapEntry) {
-    String text = annotation.isEmpty() ? configMapEntry.get().orElse("0") : annotation;
-    return SECONDS.matcher(text).matches()
-        ? Optional.of(Duration.ofSeconds(Long.parseLong(text)))
-        : Optional.empty();
+    Optional<String> entry = configMapEntry(pod, StartupFiles.MIGRATION_HOLD, time);
+    String annotation = annotation(pod, ObjectNames.MIGRATION_HOLD, time).orElse("");
+    return HoldDeadline.of(Optional.of(annotation), entry, entry.isEmpty()).time();
   }
 
   /** Returns an entry as it was at the pod's last sync, even if it has been removed since. */

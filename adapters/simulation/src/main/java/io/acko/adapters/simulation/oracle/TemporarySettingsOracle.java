@@ -4,7 +4,7 @@ import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.domain.aerospike.info.MigrationRequest;
-import io.acko.domain.manifest.MigrationAgent;
+import io.acko.domain.pod.migration.MigrationTimes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -187,9 +187,9 @@ public final class TemporarySettingsOracle implements Oracle, MeshListener {
                   .filter(MigrationRequest::raisesSpeed)
                   .isPresent()
               && server.hasMigrationsLeft()
-              && !hasLasted(period, MigrationAgent.MAX_SPEED_TIME);
+              && !hasLasted(period, MigrationTimes.MAX_SPEED_TIME);
       case EXPECTING ->
-          !server.hasMigrationsLeft() && !hasLasted(period, MigrationAgent.DEPARTURE_TIMEOUT);
+          !server.hasMigrationsLeft() && !hasLasted(period, MigrationTimes.DEPARTURE_TIMEOUT);
       case AWAY -> period.holdsForAbsentPod() && !isPastDeadline(period);
     };
   }
@@ -197,7 +197,7 @@ public final class TemporarySettingsOracle implements Oracle, MeshListener {
   private boolean isPastDeadline(Period period) {
     return maxHold
         .apply(period.server)
-        .filter(told -> hasLasted(period, told.isZero() ? MigrationAgent.UNCONFIRMED_HOLD : told))
+        .filter(told -> hasLasted(period, told.isZero() ? MigrationTimes.UNCONFIRMED_HOLD : told))
         .isPresent();
   }
 

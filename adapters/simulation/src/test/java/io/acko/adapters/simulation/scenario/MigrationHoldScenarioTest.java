@@ -16,7 +16,7 @@ import io.acko.adapters.simulation.oracle.FittingChangeOracle;
 import io.acko.adapters.simulation.oracle.ProblemText;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.manifest.MigrationAgent;
+import io.acko.domain.pod.migration.MigrationTimes;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
@@ -412,7 +412,7 @@ class MigrationHoldScenarioTest {
     send(MigrationRequest.holdUntil(3));
     assertThat(servers()).allMatch(Server::holdsMigrations);
 
-    cluster.advance(MigrationAgent.DEPARTURE_TIMEOUT);
+    cluster.advance(MigrationTimes.DEPARTURE_TIMEOUT);
 
     assertUnharmed();
   }
@@ -423,7 +423,7 @@ class MigrationHoldScenarioTest {
     startFilledTo(55);
     setSchedulable(false);
     send(MigrationRequest.holdUntil(3));
-    cluster.advance(MigrationAgent.DEPARTURE_TIMEOUT.minus(REACTION).minusMillis(500));
+    cluster.advance(MigrationTimes.DEPARTURE_TIMEOUT.minus(REACTION).minusMillis(500));
 
     drain();
     cluster.advance(DEADLINE);

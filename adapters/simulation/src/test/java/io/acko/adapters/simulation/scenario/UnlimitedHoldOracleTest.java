@@ -10,7 +10,7 @@ import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.oracle.OracleViolations;
 import io.acko.adapters.simulation.oracle.TemporarySettingsOracle;
 import io.acko.domain.aerospike.info.MigrationRequest;
-import io.acko.domain.manifest.MigrationAgent;
+import io.acko.domain.pod.migration.MigrationTimes;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +33,7 @@ class UnlimitedHoldOracleTest {
         .service()
         .set(MigrationRequest.INCOMING, MigrationRequest.holdUntil(4).value());
     mesh.settingChanged(server, MigrationRequest.INCOMING);
-    cluster.advance(MigrationAgent.UNCONFIRMED_HOLD.multipliedBy(2));
+    cluster.advance(MigrationTimes.UNCONFIRMED_HOLD.multipliedBy(2));
 
     assertThat(violations.all())
         .singleElement()

@@ -36,7 +36,6 @@ public final class Server implements MigrationNode {
   private long recordBytes = StorageUsage.RECORD_BYTES;
   private int orphanStates;
   private long reconfigurations;
-  private Runnable onReconfigured = () -> {};
   private Duration skew = Duration.ZERO;
 
   Server(ServerStartParameters order, SystemMetadata metadata, long started) {
@@ -85,11 +84,6 @@ public final class Server implements MigrationNode {
     return settings;
   }
 
-  /** Replaces the callback that runs when a dynamic parameter has been set. */
-  public void onReconfigured(Runnable callback) {
-    onReconfigured = callback;
-  }
-
   /** Returns how often a dynamic parameter has been set. */
   public long reconfigurations() {
     return reconfigurations;
@@ -97,7 +91,6 @@ public final class Server implements MigrationNode {
 
   void reconfigured() {
     reconfigurations++;
-    onReconfigured.run();
   }
 
   public long started() {
