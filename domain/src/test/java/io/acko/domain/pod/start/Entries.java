@@ -1,6 +1,5 @@
 package io.acko.domain.pod.start;
 
-
 import io.acko.domain.observation.StartupFiles;
 import java.util.HashMap;
 import java.util.Map;

@@ -48,10 +48,6 @@ final class AgentScripts implements AutoCloseable {
     start("agent", server);
   }
 
-  Process awaitFill(AerospikeEndpoint server, String raisedMinimum) throws IOException {
-    return start("await-fill", server, raisedMinimum);
-  }
-
   /** Runs the preStop hook, which must succeed without output. */
   void leave(AerospikeEndpoint server) throws IOException, InterruptedException {
     Process hook = start("leave", server);
@@ -60,8 +56,7 @@ final class AgentScripts implements AutoCloseable {
     assertThat(new String(hook.getInputStream().readAllBytes(), UTF_8)).isEmpty();
   }
 
-  private Process start(String task, AerospikeEndpoint server, String... arguments)
-      throws IOException {
+  private Process start(String task, AerospikeEndpoint server) throws IOException {
     String script =
         MigrationAgent.SCRIPT
             .replace("127.0.0.1", server.host())
@@ -74,7 +69,6 @@ final class AgentScripts implements AutoCloseable {
     ProcessBuilder shell =
         new ProcessBuilder("bash", "-c", "eval \"$" + MigrationAgent.VARIABLE + "\"", task)
             .redirectErrorStream(true);
-    shell.command().addAll(List.of(arguments));
     shell.environment().put(MigrationAgent.VARIABLE, script);
     shell.environment().put(MigrationAgent.PORT_VARIABLE, String.valueOf(server.port()));
     shell.environment().put("POD_NAME", server.pod());

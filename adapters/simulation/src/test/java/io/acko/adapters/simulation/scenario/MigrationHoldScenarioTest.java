@@ -129,12 +129,18 @@ class MigrationHoldScenarioTest {
     assertThat(evict()).isTrue();
     cluster.await(() -> servers().stream().allMatch(Server::hasMigrationsLeft));
 
+    // A running operator can take the request back before the agents have read it.
+    cluster.expectViolations("TemporarySettingsOracle").stopOperator();
     send(MigrationRequest.FASTEST);
-    cluster.advance(REACTION);
+    assertThat(servers()).allMatch(server -> server.migrateThreads() == 8);
+
+    cluster.startOperator().advance(REACTION);
 
     assertThat(servers()).anyMatch(Server::hasMigrationsLeft);
     assertThat(servers())
         .allMatch(server -> server.migrateThreads() == 2 && server.migrateMaxIncoming() == 4);
+    assertThat(cluster.oracles().violations().all())
+        .allMatch(one -> one.message().startsWith("the user's migrate-threads was raised"));
   }
 
   @ParameterizedTest
