@@ -115,6 +115,7 @@
                 <class>io.acko.domain.failure.*</class>
                 <class>io.acko.domain.observation.PodAdmission*</class>
                 <class>io.acko.domain.placement.*</class>
+                <class>io.acko.domain.pod.*</class>
                 <class>io.acko.domain.policy.preflight.SuccessorCheck*</class>
                 <class>io.acko.domain.policy.resources.EarlierConfigurationFiles*</class>
                 <class>io.acko.domain.policy.resources.RepairPolicy*</class>
@@ -142,6 +143,7 @@
                 <test>io.acko.domain.failure.*</test>
                 <test>io.acko.domain.observation.PodAdmissionTest</test>
                 <test>io.acko.domain.placement.*</test>
+                <test>io.acko.domain.pod.*</test>
                 <test>io.acko.domain.policy.preflight.SuccessorCheckTest</test>
                 <test>io.acko.domain.policy.preflight.SuccessorNeedsTest</test>
                 <test>io.acko.domain.policy.resources.RepairPolicyTest</test>
