@@ -2,7 +2,6 @@ package io.acko.adapters.simulation.pod;
 
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.conf.PodConf;
-import io.acko.adapters.simulation.aerospike.conf.PodNotes;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.adapters.simulation.aerospike.server.ServerStartParameters;
 import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
@@ -13,7 +12,6 @@ import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.MigrationAgent;
 import io.acko.domain.manifest.ServerProbes;
-import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 import java.util.Optional;
@@ -36,24 +34,9 @@ public record ServerPodSpec(ObjectStore store, StoredObject pod) {
   private static final Pattern VERSION = Pattern.compile("[0-9]+\\.[0-9]+\\.[0-9]+\\.[0-9]+");
   private static final int SERVICE_PORT = 3000;
 
-  /**
-   * Returns {@code aerospike.conf} as the init container and the start script write it.
-   *
-   * @param configMap the copy of the ConfigMap that the start script reads
-   * @param appliedSettings the pod's file with the settings that the operator has applied
-   */
-  public Optional<String> conf(JsonObject configMap, String appliedSettings, PodNotes notes) {
-    PodConf scripts = filling();
-    JsonObject copied = PodFiles.of(store, pod);
-    return copied
-        .text("aerospike.conf")
-        .map(scripts::filledIn)
-        .map(
-            text ->
-                hasMigrationAgent()
-                    ? scripts.atStart(
-                        text, ConfigHash.in(copied), configMap, appliedSettings, notes)
-                    : text);
+  /** Returns {@code aerospike.conf} as the init container writes it. */
+  public Optional<String> conf() {
+    return PodFiles.of(store, pod).text("aerospike.conf").map(filling()::filledIn);
   }
 
   /** Returns the ConfigMap's {@code aerospike.conf}, filled in with the values of this pod. */

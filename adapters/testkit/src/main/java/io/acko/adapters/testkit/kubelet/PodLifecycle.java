@@ -2,7 +2,6 @@ package io.acko.adapters.testkit.kubelet;
 
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
 import io.acko.adapters.simulation.aerospike.conf.PodConf;
-import io.acko.adapters.simulation.aerospike.conf.PodNotes;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.adapters.simulation.aerospike.conf.StartupError;
 import io.acko.adapters.simulation.kubernetes.PodFiles;
@@ -10,6 +9,8 @@ import io.acko.adapters.testkit.aerospike.ServerLaunchSettings;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.observation.ConfigHash;
+import io.acko.domain.pod.start.ClusterSettings;
+import io.acko.domain.pod.start.StartSettings;
 import io.acko.domain.spec.ObjectNames;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -189,16 +190,14 @@ final class PodLifecycle {
     String appliedSettings =
         Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.<String, String>of())
             .getOrDefault(ObjectNames.APPLIED_SETTINGS, "");
-    PodConf scripts = placeholders(pod);
+    StartSettings settings =
+        StartSettings.of(
+            configMap::text,
+            new ClusterSettings.Pod(pod.getMetadata().getName(), /* isUnfilled= */ false, ""),
+            appliedSettings,
+            ConfigHash.in(copied));
     startServer(
-        pod,
-        server.get(),
-        file.map(scripts::filledIn)
-            .map(
-                text ->
-                    scripts.atStart(
-                        text, ConfigHash.in(copied), configMap, appliedSettings, PodNotes.NONE)),
-        now);
+        pod, server.get(), file.map(placeholders(pod)::filledIn).map(settings::applyTo), now);
   }
 
   /** Initializes the volumes once per pod, like the real script. */
