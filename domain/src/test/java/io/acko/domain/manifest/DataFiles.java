@@ -6,16 +6,16 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /** Builds the beginning of a data file or device, with the fields that the scripts read. */
-final class DataFiles {
+public final class DataFiles {
   private static final long MAGIC = 0x4349747275730322L;
   private static final int NAMESPACE_OFFSET = 12;
-  static final int LAST_VERSION_OFFSET = 4096 + 4095 * 16;
-  static final long MASTER_FLAG = 1L << 61;
+  public static final int LAST_VERSION_OFFSET = 4096 + 4095 * 16;
+  public static final long MASTER_FLAG = 1L << 61;
 
   private DataFiles() {}
 
   /** Returns the header that a server leaves in the cluster with this hexadecimal key. */
-  static byte[] header(String namespace, String key) {
+  public static byte[] header(String namespace, String key) {
     return ByteBuffer.allocate(LAST_VERSION_OFFSET + 16)
         .order(ByteOrder.nativeOrder())
         .putLong(MAGIC)

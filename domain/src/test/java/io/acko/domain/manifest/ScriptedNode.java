@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public final class ScriptedNode {
   /** The values of a member of a stable cluster of three nodes. */
-  static final String STABLE =
+  public static final String STABLE =
       "cluster_size=3;cluster_key=A0;cluster_generation=7;uptime=100;system_free_mem_pct=80;"
           + "migrate-threads=1;min-cluster-size=2;ns_cluster_size=3;effective_replication_factor=2;"
           + "replication-factor=2;migrate_fresh_partitions=0;migrate_tx_partitions_remaining=0;"
@@ -34,8 +34,8 @@ public final class ScriptedNode {
           + "write-commit-level-override=all;storage-engine.file[0]=/test.dat";
 
   private final ServerSocket socket;
-  final Map<String, String> values = new ConcurrentHashMap<>();
-  final BlockingQueue<String> changes = new LinkedBlockingQueue<>();
+  public final Map<String, String> values = new ConcurrentHashMap<>();
+  public final BlockingQueue<String> changes = new LinkedBlockingQueue<>();
   private final Semaphore rounds = new Semaphore(0);
   private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<?> accepting;
@@ -78,7 +78,7 @@ public final class ScriptedNode {
   }
 
   /** Waits until the task {@code watch} has begun this many further rounds. */
-  void awaitRounds(int count) throws InterruptedException {
+  public void awaitRounds(int count) throws InterruptedException {
     rounds.drainPermits();
     rounds.acquire(count);
   }
@@ -119,7 +119,7 @@ public final class ScriptedNode {
         .array();
   }
 
-  String respond(String request) {
+  public String respond(String request) {
     if (request.startsWith("set-config")) {
       changes.add(request);
     }
@@ -129,7 +129,14 @@ public final class ScriptedNode {
     if (request.startsWith("cluster-stable")) {
       return values.getOrDefault("cluster-stable", values.getOrDefault("cluster_key", ""));
     }
-    return values.getOrDefault(
-        request, values.entrySet().stream().map(Object::toString).collect(Collectors.joining(";")));
+    return values.getOrDefault(request, fields());
+  }
+
+  /** Leaves out the responses to other commands that would be no valid field. */
+  private String fields() {
+    return values.entrySet().stream()
+        .map(Object::toString)
+        .filter(field -> !field.contains(";"))
+        .collect(Collectors.joining(";"));
   }
 }

@@ -1,5 +1,6 @@
 package io.acko.adapters.pod;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.pod.LockResult;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -21,7 +22,7 @@ import java.util.Optional;
  * cold-start-empty}, and on SMB a lock on the data file would block the server's own writes.
  */
 final class DataFileLocks {
-  private static final String SUFFIX = ".acko-lock";
+  private static final String SUFFIX = PersistedKey.DATA_FILE_LOCK.key();
 
   /** The call hangs if the lock service of an NFS server does not respond. */
   private static final Duration TIMEOUT = Duration.ofSeconds(10);

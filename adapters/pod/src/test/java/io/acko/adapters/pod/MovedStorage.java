@@ -69,6 +69,7 @@ final class MovedStorage implements DataStorage {
 
   @Override
   public void flushInBackground(String path) {
+    beforeChange.accept("flushInBackground " + path);
     real.flushInBackground(local(path));
   }
 

@@ -1,5 +1,7 @@
 package io.acko.application.pod.erasure;
 
+import io.acko.domain.pod.witness.StoredNotes;
+import io.acko.domain.pod.PodPaths;
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
 import io.acko.application.pod.witness.WitnessFiles;
@@ -16,10 +18,15 @@ import java.util.Optional;
 
 /** Tries the proof with each witness of one namespace. The result says whether it starts empty. */
 final class DiscardNamespace implements PodTask<Boolean> {
+  private static final String CANNOT_EMPTY = "cannot empty the storage";
+
   private final PodPorts ports;
   private final StoredNamespace namespace;
   private final Optional<StoredWitness> offer;
   private final EraseStorage storage;
+
+  /** The notes from which the witnesses were chosen. */
+  private StoredNotes notes = new StoredNotes(List.of(), false);
 
   DiscardNamespace(PodPorts ports, StoredNamespace namespace, Optional<StoredWitness> offer) {
     this.ports = ports;
@@ -30,11 +37,15 @@ final class DiscardNamespace implements PodTask<Boolean> {
 
   @Override
   public Next<Boolean> step() {
+    boolean isFinished = true;
     for (String path : namespace.paths()) {
       if (storage.inspect(path).unfinishedErasure().isPresent()) {
         WaitingNote.write(ports);
-        storage.finish(List.of(path));
+        isFinished &= storage.finish(List.of(path));
       }
+    }
+    if (!isFinished) {
+      return keep(CANNOT_EMPTY);
     }
     if (usedPaths().isEmpty()) {
       return new Done<>(true);
@@ -42,12 +53,14 @@ final class DiscardNamespace implements PodTask<Boolean> {
     if (!isAllowed()) {
       return keep(WitnessChoice.NOT_ALLOWED);
     }
-    WitnessChoice choice =
-        WitnessChoice.of(
-            new WitnessFiles(ports).read(namespace),
-            offer,
-            !ports.configMapEntry(StartupFiles.UNWATCHED_PODS).orElse("").isEmpty());
+    notes = new WitnessFiles(ports).read(namespace);
+    WitnessChoice choice = WitnessChoice.of(notes, offer, mayHaveUnwatchedPods());
     return tryNext(choice.witnesses(), choice.reasonWithoutOne());
+  }
+
+  private boolean mayHaveUnwatchedPods() {
+    String entry = PodPaths.inConfigMap(StartupFiles.UNWATCHED_PODS);
+    return ports.files().read(entry).map(pods -> !pods.isEmpty()).orElseGet(() -> ports.files().exists(entry));
   }
 
   private List<String> usedPaths() {
@@ -93,10 +106,14 @@ final class DiscardNamespace implements PodTask<Boolean> {
     return switch (check(claim)) {
       case ErasureRule.Refused(String reason) -> keep(reason);
       case ErasureRule.Permitted permit -> {
+        // The notes were read without the locks, so the last server may have ended them since.
+        if (!new WitnessFiles(ports).read(namespace).equals(notes)) {
+          yield keep("the witness has changed");
+        }
         if (!markAsEmptied(permit)
             || !storage.begin(permit)
             || !storage.finish(namespace.paths())) {
-          yield keep("cannot empty the storage");
+          yield keep(CANNOT_EMPTY);
         }
         say("starts empty, because the other servers hold every replica");
         yield new Done<>(true);

@@ -20,10 +20,15 @@ import java.util.stream.Stream;
  * task also writes them to {@link PersistedKey#EMPTIED_NAMESPACES}, if there are any.
  */
 public final class DiscardSurplus implements PodTask<List<String>> {
+  /** The guide tells users to search the log for this word. */
+  private static final String LOG_PREFIX = "aerospike-surplus: ";
+
   private final PodPorts ports;
 
   public DiscardSurplus(PodPorts ports) {
-    this.ports = ports;
+    this.ports =
+        new PodPorts(ports.pod(), ports.files(), ports.storage(), ports.network(), ports.clock(),
+            line -> ports.log().say(LOG_PREFIX + line));
   }
 
   @Override

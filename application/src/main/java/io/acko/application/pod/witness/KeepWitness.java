@@ -124,7 +124,10 @@ public final class KeepWitness implements PodTask<Boolean> {
 
   /** Returns whether nothing is left to do for the namespace. */
   private boolean checkWrites(NamespaceKeeper keeper, int minimum) {
-    Optional<InfoFields> fields = server.ask("namespace/" + keeper.namespace().name()).fields();
+    InfoReply reply = server.ask("namespace/" + keeper.namespace().name());
+    // An error has no fields, so it does not show that each write has all its replicas.
+    Optional<InfoFields> fields =
+        reply.fields().or(() -> reply.text().flatMap(_ -> InfoFields.read("", ';').known()));
     if (fields.isEmpty()) {
       return false;
     }

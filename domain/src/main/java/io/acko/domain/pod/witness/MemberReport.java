@@ -88,7 +88,7 @@ public record MemberReport(
 
   private static MemberReport read(Responses responses) {
     InfoFields statistics = responses.statistics();
-    int size = (int) Numbers.get(statistics, "cluster_size");
+    int size = Numbers.getInt(statistics, "cluster_size");
     long freeMemory = Numbers.get(statistics, "system_free_mem_pct");
     Map<String, NamespaceReport> namespaces = new TreeMap<>();
     responses
@@ -99,9 +99,9 @@ public record MemberReport(
         responses.node(),
         size,
         key,
-        (int) Numbers.get(statistics, "cluster_generation"),
+        Numbers.getInt(statistics, "cluster_generation"),
         Duration.ofSeconds(Numbers.get(statistics, "uptime")),
-        (int) Numbers.get(responses.service(), "min-cluster-size"),
+        Numbers.getInt(responses.service(), "min-cluster-size"),
         namespaces.values().stream().mapToLong(NamespaceReport::progress).sum(),
         state(
             List.copyOf(namespaces.values()),

@@ -14,4 +14,9 @@ final class Numbers {
   static long get(InfoFields fields, String key) {
     return fields.count(key).known().orElseThrow();
   }
+
+  /** A number that is too large must not wrap around to the one that a rule expects. */
+  static int getInt(InfoFields fields, String key) {
+    return Math.clamp(get(fields, key), 0, Integer.MAX_VALUE);
+  }
 }

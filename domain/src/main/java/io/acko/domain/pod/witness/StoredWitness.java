@@ -32,10 +32,13 @@ public record StoredWitness(String text) {
   private static final String LATE_DELETES = " late-deletes";
   private static final Pattern BEGINNING = Pattern.compile("[^ ]+ ([0-9A-F]+)( [0-9])?");
 
-  /** Reads the content of a file or of a device's page. */
+  /**
+   * Reads the content of a file or of a device's page, up to its first zero byte. A power failure
+   * can leave zeros in place of the text of a file, which then counts as empty.
+   */
   public static StoredWitness read(String content) {
-    return new StoredWitness(
-        content.endsWith("\n") ? content.substring(0, content.length() - 1) : content);
+    String text = content.split("\0", 2)[0];
+    return new StoredWitness(text.endsWith("\n") ? text.substring(0, text.length() - 1) : text);
   }
 
   public static StoredWitness of(RestartWitness witness) {

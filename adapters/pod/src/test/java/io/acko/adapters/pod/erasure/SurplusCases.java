@@ -1,5 +1,10 @@
-package io.acko.domain.manifest;
+package io.acko.adapters.pod.erasure;
 
+import java.util.function.BooleanSupplier;
+import io.acko.domain.manifest.ScriptedNode;
+import io.acko.domain.manifest.LockHolder;
+import io.acko.domain.manifest.DataFiles;
+import io.acko.domain.api.PersistedKey;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,13 +35,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the script in bash. Three scripted servers share one port on three loopback addresses. */
-@EnabledOnOs(OS.LINUX)
+/**
+ * When a pod writes its witness, and when it discards its records. Three scripted servers share one
+ * port on three loopback addresses, and the wall clock stands still.
+ */
 @Timeout(60)
-class SurplusScriptTest {
-  private static final int WAITS = 75;
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
-  private static final String WITNESS = "test.dat.acko-witness";
+abstract class SurplusCases {
+  static final String POD = "demo-0-1";
+  static final Instant NOW = Instant.ofEpochSecond(1000);
+  static final String WITNESS = "test.dat.acko-witness";
 
   private static final String DATA = data("test", "A0");
 
@@ -50,13 +57,52 @@ class SurplusScriptTest {
 
   private static final List<Integer> USED_BLOCKS = List.of(0, 1, 11, UNREAD_BLOCK);
 
-  /** Saves the wait until the first cluster is no longer a recent change. */
-  private static final UnaryOperator<String> WITHOUT_RECENT_CHANGE =
-      script -> script.replace("is_recent \"$changed_at\"", "false");
-
+  /** The pod's ConfigMap and data files, and in {@code etc} its notes. */
   @TempDir Path directory;
-  private UnaryOperator<String> edit = UnaryOperator.identity();
-  private final List<ScriptedNode> nodes = new ArrayList<>();
+
+  final List<ScriptedNode> nodes = new ArrayList<>();
+
+  /** Whether the first cluster that a watch sees has formed long ago. */
+  boolean isClusterOld;
+
+  /** Whether a watch sees another late delete in each round after the first one. */
+  boolean keepsTimingOut;
+
+  /** Whether the log may have the error messages of other programs. */
+  private boolean expectsErrors;
+
+  /** The tasks that run beside a server. */
+  interface Watch extends AutoCloseable {
+    void await(BooleanSupplier condition) throws InterruptedException;
+
+    /** Lets this many further rounds begin. */
+    void awaitRounds(int count) throws InterruptedException;
+
+    @Override
+    void close();
+  }
+
+  abstract Watch startWatch() throws IOException;
+
+  /** Watches until the pod has written this many files to the disk, and returns their paths. */
+  abstract List<String> watchUntilFlushed(int count) throws Exception;
+
+  /** Writes the witness once, as a pod does that stops. */
+  abstract void recordWitness() throws Exception;
+
+  abstract void checkLastDeletes() throws Exception;
+
+  /** Lets a starting pod decide. Returns false if it is still waiting after that many rounds. */
+  abstract boolean decidesWithin(int rounds) throws Exception;
+
+  /** Lets a starting pod decide, with every time limit reached at once. */
+  abstract void decideImpatiently() throws Exception;
+
+  /** Lets a starting pod decide, and kills it just before it zeroes a device. */
+  abstract void decideUntilZeroing() throws Exception;
+
+  /** Returns what the tasks that have ended have logged. */
+  abstract String log();
 
   @BeforeEach
   void createPod() throws IOException {
@@ -82,6 +128,8 @@ class SurplusScriptTest {
     for (ScriptedNode node : nodes) {
       node.close();
     }
+    assertThat(log().lines())
+        .allMatch(line -> expectsErrors || line.startsWith("aerospike-surplus: "));
   }
 
   @Test
@@ -112,6 +160,7 @@ class SurplusScriptTest {
           waits | cluster_generation=a[0]
           empty | data_used_pct=69
           keeps | cluster_generation=9
+          keeps | cluster_generation=4294967304
           keeps | cluster_size=1
           keeps | cluster_size=3
           keeps | cluster_key=C0
@@ -157,7 +206,7 @@ class SurplusScriptTest {
       throws Exception {
     nodes.get(node).set(state);
 
-    run("record");
+    recordWitness();
     nodes.forEach(one -> one.values.clear());
     nodes.forEach(one -> one.set(ScriptedNode.STABLE + ";node=A1;" + WITHOUT_POD));
 
@@ -204,13 +253,11 @@ class SurplusScriptTest {
   }
 
   private void awaitMark() throws Exception {
-    Process watch = start("watch");
-    try {
-      assertThat(nodes.getFirst().changes.take())
-          .startsWith("set-config:context=namespace;namespace=test;set=acko-missed-writes;");
-    } finally {
-      stop(watch);
+    try (Watch watch = startWatch()) {
+      watch.await(() -> !nodes.getFirst().changes.isEmpty());
     }
+    assertThat(nodes.getFirst().changes.take())
+        .startsWith("set-config:context=namespace;namespace=test;set=acko-missed-writes;");
   }
 
   @ParameterizedTest
@@ -276,13 +323,10 @@ class SurplusScriptTest {
       })
   @Tag("full")
   void watchRemovesTheWitnessOfAServerThatCanAcknowledgeWritesAlone(String state) throws Exception {
-    Process watch = start("watch");
-    try {
-      awaitWitness(true);
+    try (Watch watch = startWatch()) {
+      watch.await(this::hasWitness);
       nodes.getFirst().set(state);
-      awaitWitness(false);
-    } finally {
-      stop(watch);
+      watch.await(() -> !hasWitness());
     }
 
     nodes.forEach(node -> node.set(WITHOUT_POD));
@@ -293,11 +337,8 @@ class SurplusScriptTest {
   @Test
   @Tag("full")
   void watchNotesTheMinimumForTheNextServer() throws Exception {
-    Process watch = start("watch");
-    try {
-      awaitWitness(true);
-    } finally {
-      stop(watch);
+    try (Watch watch = startWatch()) {
+      watch.await(this::hasWitness);
     }
 
     assertThat(directory.resolve("etc/last-minimum")).hasContent("2");
@@ -307,21 +348,18 @@ class SurplusScriptTest {
   @ValueSource(strings = {"client_delete_timeout=1", "client_write_timeout=2;deleted_last_bin=9"})
   @Tag("full")
   void keepsTheRecordsAfterALateDeleteWhoeverProvidesAWitness(String counter) throws Exception {
-    edit = WITHOUT_RECENT_CHANGE;
-    Process watch = start("watch");
-    try {
-      awaitWitness(true);
+    isClusterOld = true;
+    try (Watch watch = startWatch()) {
+      watch.await(this::hasWitness);
       nodes.getFirst().set(counter);
-      awaitWitness(false);
-      nodes.getFirst().awaitRounds(3);
+      watch.await(() -> !hasWitness());
+      watch.awaitRounds(3);
       nodes.forEach(node -> node.set("cluster_key=A1"));
-      nodes.getFirst().awaitRounds(2);
-    } finally {
-      stop(watch);
+      watch.awaitRounds(2);
     }
     nodes.forEach(node -> node.set("cluster_key=A0"));
     write("etc/aerospike.conf", conf("file %1$s/shadow.dat %1$s/test.dat"));
-    run("record");
+    recordWitness();
     writeRestartWitness("demo-0-1");
     nodes.forEach(node -> node.set(WITHOUT_POD));
 
@@ -332,14 +370,11 @@ class SurplusScriptTest {
   @Test
   @Tag("full")
   void keepsTheRecordsIfTheServerStopsRightAfterALateDelete() throws Exception {
-    edit = WITHOUT_RECENT_CHANGE;
-    Process watch = start("watch");
-    try {
-      awaitWitness(true);
+    isClusterOld = true;
+    try (Watch watch = startWatch()) {
+      watch.await(this::hasWitness);
       nodes.getFirst().set("client_delete_timeout=1");
-      nodes.getFirst().awaitRounds(2);
-    } finally {
-      stop(watch);
+      watch.awaitRounds(2);
     }
     nodes.forEach(node -> node.set(WITHOUT_POD));
 
@@ -352,15 +387,12 @@ class SurplusScriptTest {
   void lastCheckNotesATimeoutThatTheWatcherHasNotSeen(int timeouts, String outcome)
       throws Exception {
     nodes.getFirst().set("client_delete_timeout=3");
-    Process watch = start("watch");
-    try {
-      awaitWitness(true);
-    } finally {
-      stop(watch);
+    try (Watch watch = startWatch()) {
+      watch.await(this::hasWitness);
     }
     nodes.getFirst().set("client_delete_timeout=" + timeouts);
 
-    run("last-check");
+    checkLastDeletes();
 
     nodes.forEach(node -> node.set(WITHOUT_POD));
     assertThat(decide()).isEqualTo(outcome);
@@ -371,17 +403,17 @@ class SurplusScriptTest {
   void stopsWaitingSoonIfTheOthersAreStableWithoutAllReplicas(String state) throws Exception {
     leave();
     nodes.forEach(node -> node.set(state));
-    edit = script -> script.replace("else sleep 1", "elif ((++rounds == 5)); then exit " + WAITS);
 
-    assertThat(decide()).isEqualTo("keeps");
+    assertThat(decide(5)).isEqualTo("keeps");
   }
 
   @Test
   void noteOfLateDeletesStaysUntilTheOthersHaveDroppedTheServer() throws Exception {
     write(WITNESS, "demo-0-1 A0 late-deletes\n");
-    edit = script -> script.replace("SECONDS - since < 60", "0");
 
-    assertThat(decide()).isEqualTo("keeps");
+    decideImpatiently();
+
+    assertThat(directory.resolve("test.dat")).isNotEmptyFile();
     assertThat(storedWitness()).contains("late-deletes");
 
     nodes.forEach(node -> node.set(WITHOUT_POD));
@@ -394,31 +426,23 @@ class SurplusScriptTest {
   @Tag("full")
   void watchWritesTheFilesToDiskOnceTheClusterIsStable() throws Exception {
     nodes.getFirst().set("min-cluster-size=1");
-    edit = script -> "sync() { echo \"$1\"; }\n" + script;
-    Process watch = start("watch");
-    try {
-      assertThat(watch.inputReader(ISO_8859_1).lines().limit(2).toList())
-          .containsExactly(directory + "/test.dat", directory + "/shadow.dat");
-    } finally {
-      stop(watch);
-    }
+
+    assertThat(watchUntilFlushed(2))
+        .containsExactly(directory + "/test.dat", directory + "/shadow.dat");
   }
 
   @Test
   @Tag("full")
   void deletesThatTimeOutAsTheServerIsCutOffLeaveItsWitness() throws Exception {
-    edit = WITHOUT_RECENT_CHANGE;
-    Process watch = start("watch");
-    try {
-      awaitWitness(true);
+    isClusterOld = true;
+    try (Watch watch = startWatch()) {
+      watch.await(this::hasWitness);
       nodes.getLast().set("silent=true");
       nodes.getFirst().set("client_delete_timeout=1");
-      awaitWitness(false);
-      nodes.getFirst().awaitRounds(2);
+      watch.await(() -> !hasWitness());
+      watch.awaitRounds(2);
       nodes.getFirst().set("cluster-stable=ERROR::unstable-cluster");
-      awaitWitness(true);
-    } finally {
-      stop(watch);
+      watch.await(this::hasWitness);
     }
     nodes.getLast().values.remove("silent");
     nodes.forEach(node -> node.set(WITHOUT_POD));
@@ -430,17 +454,15 @@ class SurplusScriptTest {
   @Tag("full")
   void lateDeleteJustBeforeTheServerIsCutOffKeepsItsNote() throws Exception {
     // Without a quiet round, only the responses of the others show that the cut came later.
-    edit = script -> WITHOUT_RECENT_CHANGE.apply(script).replace("is_quiet=1", "is_quiet=");
-    Process watch = start("watch");
-    try {
-      awaitWitness(true);
+    isClusterOld = true;
+    keepsTimingOut = true;
+    try (Watch watch = startWatch()) {
+      watch.await(this::hasWitness);
       nodes.getFirst().set("client_delete_timeout=1");
-      awaitWitness(false);
-      nodes.getFirst().awaitRounds(2);
+      watch.await(() -> !hasWitness());
+      watch.awaitRounds(2);
       nodes.getFirst().set("cluster-stable=ERROR::unstable-cluster");
-      nodes.getFirst().awaitRounds(2);
-    } finally {
-      stop(watch);
+      watch.awaitRounds(2);
     }
     nodes.forEach(node -> node.set(WITHOUT_POD));
 
@@ -451,26 +473,21 @@ class SurplusScriptTest {
   @CsvSource({"4, true", "2, false"})
   @Tag("full")
   void onlyADepartureExplainsALateDelete(int size, boolean isNoted) throws Exception {
-    edit = WITHOUT_RECENT_CHANGE;
-    Process watch = start("watch");
-    try {
-      awaitWitness(true);
+    isClusterOld = true;
+    try (Watch watch = startWatch()) {
+      watch.await(this::hasWitness);
       nodes.getLast().set("silent=true");
       nodes.getFirst().set("client_delete_timeout=1");
-      awaitWitness(false);
+      watch.await(() -> !hasWitness());
       nodes.getFirst().set("cluster_size=" + size + ";cluster_key=B0");
-      nodes.getFirst().awaitRounds(2);
-    } finally {
-      stop(watch);
+      watch.awaitRounds(2);
     }
 
     assertThat(storedWitness().contains("late-deletes")).isEqualTo(isNoted);
   }
 
-  private void awaitWitness(boolean exists) throws InterruptedException {
-    while (storedWitness().contains("127.0.0.3") != exists) {
-      Thread.sleep(POLL_INTERVAL);
-    }
+  private boolean hasWitness() {
+    return storedWitness().contains("127.0.0.3");
   }
 
   private String storedWitness() {
@@ -481,20 +498,14 @@ class SurplusScriptTest {
     }
   }
 
-  private static void stop(Process watch) throws InterruptedException {
-    watch.descendants().forEach(ProcessHandle::destroyForcibly);
-    watch.destroyForcibly().waitFor();
-  }
-
   @ParameterizedTest
   @CsvSource({"1, waits", "2, keeps"})
   void waitsForASilentServerOnlyWhileAnotherOneResponds(int silent, String outcome)
       throws Exception {
     leave();
     nodes.reversed().stream().limit(silent).forEach(node -> node.set("silent=true"));
-    edit = script -> script.replace("else sleep 1", "elif ((++rounds == 5)); then exit " + WAITS);
 
-    assertThat(decide()).isEqualTo(outcome);
+    assertThat(decide(5)).isEqualTo(outcome);
   }
 
   @Test
@@ -542,8 +553,6 @@ class SurplusScriptTest {
     leave();
 
     nodes.getLast().values.put("sets/test", "ns=test:set=a b;".repeat(sets));
-    // A busy machine needs longer than the script's limits to read that response.
-    edit = script -> script.replaceAll("timeout[ =][45]", "$0\\0");
 
     assertThat(decide()).isEqualTo(outcome);
   }
@@ -570,15 +579,10 @@ class SurplusScriptTest {
   @Test
   @Tag("full")
   void witnessOfTheOperatorEndsWhenTheServerFormsAnotherCluster() throws Exception {
-    Process watch = start("watch");
-    try {
-      awaitWitness(true);
+    try (Watch watch = startWatch()) {
+      watch.await(this::hasWitness);
       nodes.getFirst().set("min-cluster-size=1;cluster_key=C0;cluster_size=1");
-      while (!storedWitness().equals("demo-0-1 A0\n")) {
-        Thread.sleep(POLL_INTERVAL);
-      }
-    } finally {
-      stop(watch);
+      watch.await(() -> storedWitness().equals("demo-0-1 A0\n"));
     }
     writeRestartWitness("demo-0-1");
     nodes.forEach(node -> node.set(WITHOUT_POD));
@@ -630,7 +634,7 @@ class SurplusScriptTest {
   void erasesOnlyTheBlocksOfARawDeviceThatAServerReads() throws Exception {
     leaveWithDevice("test");
 
-    assertThat(run("decide")).isZero();
+    assertThat(decidesWithin(1)).isTrue();
 
     assertThat(usedBlocks()).containsExactly(UNREAD_BLOCK);
     assertThat(directory.resolve("etc/emptied-namespaces")).hasContent("test");
@@ -640,7 +644,7 @@ class SurplusScriptTest {
   void keepsTheRawDeviceOfAnotherNamespace() throws Exception {
     leaveWithDevice("tests");
 
-    assertThat(run("decide")).isZero();
+    assertThat(decidesWithin(1)).isTrue();
 
     assertThat(usedBlocks()).isEqualTo(USED_BLOCKS);
   }
@@ -648,14 +652,12 @@ class SurplusScriptTest {
   @Test
   void nextPodResumesAnInterruptedErasureWithoutAProof() throws Exception {
     leaveWithDevice("test");
-    edit = script -> script.replace("zero \"$1\" 4096", "exit " + WAITS + "; zero \"$1\" 4096");
-    assertThat(run("decide")).isEqualTo(WAITS);
+    decideUntilZeroing();
     assertThat(usedBlocks()).isEqualTo(USED_BLOCKS);
 
-    edit = UnaryOperator.identity();
     write("surplus-namespaces", "");
     nodes.forEach(node -> node.set("silent=true"));
-    assertThat(run("decide")).isZero();
+    assertThat(decidesWithin(1)).isTrue();
 
     assertThat(usedBlocks()).containsExactly(UNREAD_BLOCK);
     assertThat(directory.resolve("etc/emptied-namespaces")).hasContent("test");
@@ -671,7 +673,7 @@ class SurplusScriptTest {
       }
     }
     write("etc/aerospike.conf", conf("device %1$s/test.raw"));
-    run("record");
+    recordWitness();
     nodes.forEach(node -> node.set(WITHOUT_POD));
   }
 
@@ -694,7 +696,7 @@ class SurplusScriptTest {
             .map(
                 host ->
                     new RestartWitness.Member(
-                        host, 7, Duration.ofSeconds(100), Instant.ofEpochSecond(1000)))
+                        host, 7, Duration.ofSeconds(100), NOW))
             .toList();
     SortedMap<String, Integer> factors = new TreeMap<>(Map.of("other", 3, "test", 2));
     write(StartupFiles.RESTART_WITNESS, new RestartWitness(pod, "A0", factors, others).text());
@@ -719,55 +721,101 @@ class SurplusScriptTest {
   }
 
   @Test
-  void containsNothingThatTheKubeletExpands() {
-    assertThat(SurplusScript.TEXT).doesNotContain("$$").doesNotContainPattern("\\$\\(\\w+\\)");
+  void saysWhatItHasDecidedAndWhy() throws Exception {
+    leave();
+    decide();
+    write("test.dat", DATA);
+    decide();
+
+    assertThat(log())
+        .isEqualTo(
+            """
+            aerospike-surplus: waiting until the other servers have copied the records of \
+            namespace test
+            aerospike-surplus: namespace test starts empty, because the other servers hold every \
+            replica
+            aerospike-surplus: namespace test keeps its records: no witness shows that the cluster \
+            was stable with this pod
+            """);
+  }
+
+  /** A full disk leaves an empty file, and a power failure can leave zeros in place of text. */
+  @ParameterizedTest(name = "{index}")
+  @ValueSource(strings = {"", "\n", "\0\0\0\0", "demo-0-1 90 late-deletes\n\0"})
+  void unfinishedWriteOfAWitnessEndsThatOfTheOperator(String content) throws Exception {
+    writeRestartWitness(POD);
+    nodes.forEach(node -> node.set(WITHOUT_POD));
+    write(WITNESS, content);
+
+    assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @Test
+  void keepsTheRecordsIfItCannotReadWhichPodsAreUnwatched() throws Exception {
+    leave();
+    Files.createDirectories(directory.resolve(StartupFiles.UNWATCHED_PODS + "/entry"));
+
+    assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @Test
+  void keepsTheRecordsIfLocksDoNotWork() throws Exception {
+    leave();
+    Files.createDirectory(directory.resolve("shadow.dat.acko-lock"));
+
+    assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @Test
+  void keepsTheRecordsIfItCannotMarkAFileAsEmptied() throws Exception {
+    leave();
+    Files.createDirectory(directory.resolve("shadow.dat" + PersistedKey.EMPTIED_DATA_FILE.key()));
+    expectsErrors = true;
+
+    assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @Test
+  void keepsTheOtherFilesWhileAnErasureCannotBeFinished() throws Exception {
+    leave();
+    write("etc/aerospike.conf", conf("file %1$s/test.dat\ndevice %1$s/test.raw"));
+    // No range can be zeroed that ends before it begins.
+    write("test.raw", "acko-erasing 1\0");
+    expectsErrors = true;
+
+    assertThat(decide()).isEqualTo("keeps");
+  }
+
+  @Test
+  @Tag("full")
+  void watchRemovesTheWitnessIfTheServerDoesNotDescribeTheNamespace() throws Exception {
+    try (Watch watch = startWatch()) {
+      watch.await(this::hasWitness);
+      nodes.getFirst().set("namespace/test=ERROR::namespace not found");
+      watch.awaitRounds(3);
+    }
+
+    assertThat(hasWitness()).isFalse();
   }
 
   /** Records the stable cluster, and lets the other servers recover without the pod. */
-  private void leave() throws Exception {
+  void leave() throws Exception {
     nodes.forEach(node -> node.set("migrate_fresh_partitions=4096"));
-    run("record");
+    recordWitness();
     assertThat(directory.resolve(WITNESS)).exists();
     nodes.forEach(node -> node.set(WITHOUT_POD));
   }
 
   private String decide() throws Exception {
-    int code = run("decide");
-    String data = Files.readString(directory.resolve("test.dat"), ISO_8859_1);
-    if (data.isEmpty()) {
+    return decide(1);
+  }
+
+  private String decide(int rounds) throws Exception {
+    boolean hasDecided = decidesWithin(rounds);
+    if (Files.size(directory.resolve("test.dat")) == 0) {
       return "empty";
     }
-    return code == WAITS ? "waits" : "keeps";
-  }
-
-  private int run(String task) throws IOException, InterruptedException {
-    Process process = start(task);
-    String output = new String(process.getInputStream().readAllBytes(), ISO_8859_1);
-    assertThat(process.waitFor()).as(output).isIn(0, WAITS);
-    assertThat(output.lines()).allMatch(line -> line.startsWith("aerospike-surplus: "));
-    return process.exitValue();
-  }
-
-  /** The script ends with {@link #WAITS} where it would wait for the other servers. */
-  private Process start(String task) throws IOException {
-    String script =
-        edit.apply(SurplusScript.TEXT)
-            .replace("[ -b \"$1\" ]", "[[ $1 == *.raw ]]")
-            .replace("blockdev --getsize64", "stat -c %s")
-            .replace("/etc/aerospike", directory + "/etc")
-            .replace("/configmap/", directory + "/")
-            .replace("$EPOCHSECONDS", "1000")
-            .replace("EPOCHSECONDS", "1000")
-            .replace("sleep 0.2", "true")
-            .replace("else sleep 1", "else exit " + WAITS);
-    ProcessBuilder builder =
-        new ProcessBuilder("bash", "-c", script, task).redirectErrorStream(true);
-    builder.environment().put("POD_NAME", "demo-0-1");
-    builder.environment().put(SurplusScript.VARIABLE, script);
-    builder
-        .environment()
-        .put(MigrationAgent.PORT_VARIABLE, String.valueOf(nodes.getFirst().port()));
-    return builder.start();
+    return hasDecided ? "keeps" : "waits";
   }
 
   private String conf(String storage) {
@@ -777,7 +825,7 @@ class SurplusScriptTest {
         .formatted(directory);
   }
 
-  private void write(String name, String text) throws IOException {
+  void write(String name, String text) throws IOException {
     Files.writeString(directory.resolve(name), text, ISO_8859_1);
   }
 

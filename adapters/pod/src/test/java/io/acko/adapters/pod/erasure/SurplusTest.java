@@ -1,0 +1,170 @@
+package io.acko.adapters.pod.erasure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.acko.adapters.pod.RealPod;
+import io.acko.application.pod.PodTask;
+import io.acko.application.pod.erasure.DiscardSurplus;
+import io.acko.application.pod.witness.CheckLastDeletes;
+import io.acko.application.pod.witness.KeepWitness;
+import io.acko.application.pod.witness.MarkMissedWrites;
+import io.acko.application.pod.witness.RecordWitness;
+import io.acko.domain.pod.PodPaths;
+import io.acko.domain.pod.witness.ClusterSighting;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/** Runs {@link DiscardSurplus} and the use cases of the witness on the real ports. */
+@EnabledOnOs(OS.LINUX)
+class SurplusTest extends SurplusCases {
+  private static final int MAX_ROUNDS = 100;
+
+  private RealPod pod;
+
+  @BeforeEach
+  void startAgent() {
+    pod =
+        new RealPod(directory, POD, nodes.getFirst().port())
+            .mount(PodPaths.CONFIG_MAP, directory)
+            .mount("/etc/aerospike", directory.resolve("etc"));
+    pod.setWallTime(NOW);
+  }
+
+  @AfterEach
+  void stopAgent() {
+    pod.close();
+  }
+
+  /** The last server can still run, and end its witness, between the read and the lock. */
+  @Test
+  void keepsTheRecordsIfTheWitnessChangesAfterItWasRead() throws Exception {
+    leave();
+    RealPod.Job<List<String>> job = pod.start(new DiscardSurplus(pod.ports()));
+    assertThat(job.step()).isEmpty();
+
+    write(WITNESS, POD + " A0\n");
+
+    assertThat(job.steps(2)).contains(List.of());
+    assertThat(directory.resolve("test.dat")).isNotEmptyFile();
+  }
+
+  @Override
+  Watch startWatch() {
+    return new SteppedWatch();
+  }
+
+  @Override
+  List<String> watchUntilFlushed(int count) throws Exception {
+    String flush = "flushInBackground ";
+    List<String> flushed = new ArrayList<>();
+    pod.beforeChange(
+        change -> {
+          if (change.startsWith(flush)) {
+            flushed.add(change.substring(flush.length()));
+          }
+        });
+    startWatch().await(() -> flushed.size() >= count);
+    return flushed;
+  }
+
+  @Override
+  void recordWitness() {
+    new RecordWitness(pod.ports()).run();
+  }
+
+  @Override
+  void checkLastDeletes() {
+    new CheckLastDeletes(pod.ports()).run();
+  }
+
+  /** The short pause before the proof is repeated counts as no round. */
+  @Override
+  boolean decidesWithin(int rounds) {
+    RealPod.Job<List<String>> job = pod.start(new DiscardSurplus(pod.ports()));
+    Duration end = pod.ports().clock().elapsed().plusSeconds(rounds);
+    boolean hasDecided = false;
+    while (!hasDecided && pod.ports().clock().elapsed().compareTo(end) < 0) {
+      hasDecided = step(job);
+    }
+    pod.close();
+    return hasDecided;
+  }
+
+  @Override
+  void decideImpatiently() {
+    RealPod.Job<List<String>> job = pod.start(new DiscardSurplus(pod.ports()));
+    step(job);
+    pod.advance(Duration.ofMinutes(1));
+    assertThat(step(job)).isTrue();
+  }
+
+  @Override
+  void decideUntilZeroing() {
+    pod.beforeChange(
+        change -> {
+          if (change.startsWith("zero ")) {
+            throw new CancellationException();
+          }
+        });
+    assertThatThrownBy(() -> decidesWithin(1)).isInstanceOf(CancellationException.class);
+    pod.beforeChange(_ -> {}).close();
+  }
+
+  @Override
+  String log() {
+    return pod.log();
+  }
+
+  /** Returns whether the job has ended. The date stands still, as the servers' uptimes do. */
+  private boolean step(RealPod.Job<?> job) {
+    pod.setWallTime(NOW);
+    boolean hasEnded = job.step().isPresent();
+    pod.setWallTime(NOW);
+    return hasEnded;
+  }
+
+  private final class SteppedWatch implements Watch {
+    private final RealPod.Job<Boolean> keeper = pod.start(new KeepWitness(pod.ports()));
+    private final PodTask<Boolean> marker = new MarkMissedWrites(pod.ports());
+    private int rounds;
+
+    @Override
+    public void await(BooleanSupplier condition) {
+      while (!condition.getAsBoolean()) {
+        assertThat(rounds).as("rounds without the awaited state").isLessThan(MAX_ROUNDS);
+        runRound();
+      }
+    }
+
+    @Override
+    public void awaitRounds(int count) {
+      for (int done = 0; done < count; done++) {
+        runRound();
+      }
+    }
+
+    private void runRound() {
+      if (keepsTimingOut && rounds > 0) {
+        nodes.getFirst().set("client_delete_timeout=" + rounds);
+      }
+      // Both tasks run in the same second, so only one of them moves the clock.
+      marker.step();
+      step(keeper);
+      if (rounds++ == 0 && isClusterOld) {
+        pod.advance(ClusterSighting.CHANGE_WINDOW);
+      }
+    }
+
+    @Override
+    public void close() {}
+  }
+}
