@@ -1,17 +1,17 @@
 package io.acko.application.pod.erasure;
 
-import io.acko.domain.pod.witness.StoredNotes;
-import io.acko.domain.pod.PodPaths;
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
 import io.acko.application.pod.witness.WitnessFiles;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.pod.PodPaths;
 import io.acko.domain.pod.StoredNamespace;
 import io.acko.domain.pod.erasure.ErasureRule;
 import io.acko.domain.pod.surplus.Claim;
 import io.acko.domain.pod.surplus.WitnessChoice;
+import io.acko.domain.pod.witness.StoredNotes;
 import io.acko.domain.pod.witness.StoredWitness;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +60,11 @@ final class DiscardNamespace implements PodTask<Boolean> {
 
   private boolean mayHaveUnwatchedPods() {
     String entry = PodPaths.inConfigMap(StartupFiles.UNWATCHED_PODS);
-    return ports.files().read(entry).map(pods -> !pods.isEmpty()).orElseGet(() -> ports.files().exists(entry));
+    return ports
+        .files()
+        .read(entry)
+        .map(pods -> !pods.isEmpty())
+        .orElseGet(() -> ports.files().exists(entry));
   }
 
   private List<String> usedPaths() {

@@ -27,7 +27,12 @@ public final class DiscardSurplus implements PodTask<List<String>> {
 
   public DiscardSurplus(PodPorts ports) {
     this.ports =
-        new PodPorts(ports.pod(), ports.files(), ports.storage(), ports.network(), ports.clock(),
+        new PodPorts(
+            ports.pod(),
+            ports.files(),
+            ports.storage(),
+            ports.network(),
+            ports.clock(),
             line -> ports.log().say(LOG_PREFIX + line));
   }
 

@@ -1,13 +1,12 @@
 package io.acko.adapters.pod.erasure;
 
-import java.util.function.BooleanSupplier;
-import io.acko.domain.manifest.ScriptedNode;
-import io.acko.domain.manifest.LockHolder;
-import io.acko.domain.manifest.DataFiles;
-import io.acko.domain.api.PersistedKey;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.api.PersistedKey;
+import io.acko.domain.manifest.DataFiles;
+import io.acko.domain.manifest.LockHolder;
+import io.acko.domain.manifest.ScriptedNode;
 import io.acko.domain.observation.RestartWitness;
 import io.acko.domain.observation.StartupFiles;
 import java.io.IOException;
@@ -21,15 +20,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -693,10 +690,7 @@ abstract class SurplusCases {
   private void writeRestartWitness(String pod) throws IOException {
     List<RestartWitness.Member> others =
         Stream.of("127.0.0.2", "127.0.0.3")
-            .map(
-                host ->
-                    new RestartWitness.Member(
-                        host, 7, Duration.ofSeconds(100), NOW))
+            .map(host -> new RestartWitness.Member(host, 7, Duration.ofSeconds(100), NOW))
             .toList();
     SortedMap<String, Integer> factors = new TreeMap<>(Map.of("other", 3, "test", 2));
     write(StartupFiles.RESTART_WITNESS, new RestartWitness(pod, "A0", factors, others).text());
