@@ -97,7 +97,9 @@ final class InfoConnection implements PodNetwork.Connection {
     while (buffer.hasRemaining()) {
       socket.setSoTimeout(deadline.millisLeft());
       int count =
-          socket.getInputStream().read(buffer.array(), buffer.position(), buffer.remaining());
+          socket
+              .getInputStream()
+              .read(buffer.array(), buffer.arrayOffset() + buffer.position(), buffer.remaining());
       if (count < 0) {
         throw new EOFException();
       }

@@ -195,7 +195,7 @@ class SocketNetworkTest extends PodNetworkContract {
   }
 
   private static ServerSocket listen() throws IOException {
-    return new ServerSocket(0, 1, InetAddress.getByName(PodIdentity.LOOPBACK));
+    return new ServerSocket(0, 1, InetAddress.ofLiteral(PodIdentity.LOOPBACK));
   }
 
   private static HostAndPort addressOf(ServerSocket listener) {
