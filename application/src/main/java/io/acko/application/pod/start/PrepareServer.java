@@ -5,6 +5,7 @@ import io.acko.application.pod.PodTask;
 import io.acko.application.port.pod.TextFiles;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.pod.PodPaths;
+import io.acko.domain.pod.migration.MigrationStateFile;
 import io.acko.domain.pod.start.ClusterSettings;
 import io.acko.domain.pod.start.ContainerRun;
 import io.acko.domain.pod.start.DataPath;
@@ -98,7 +99,7 @@ public final class PrepareServer implements PodTask<StartOrder> {
         .ifPresent(conf -> files.replace(PodPaths.OWN_CONF, settings.applyTo(conf)));
     files.write(PersistedKey.CONF_USED.key(), "");
     // The state of the migration agent describes the settings of the last server.
-    files.delete(PersistedKey.MIGRATION_AGENT_STATE.key().replace("$POD_NAME", ports.pod().name()));
+    files.delete(MigrationStateFile.pathIn(ports.pod()));
     return new StartOrder.StartServer(
         writeEmptiedConf(emptied) ? StartSettings.EMPTIED_CONF : PodPaths.OWN_CONF,
         ContainerRun.filesToLock(ports.ownConf()),

@@ -2,6 +2,7 @@ package io.acko.adapters.pod.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.pod.RealPod;
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
 import io.acko.application.pod.start.PrepareServer;
@@ -11,9 +12,13 @@ import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.pod.PodPaths;
 import io.acko.domain.pod.start.StartOrder;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -75,5 +80,49 @@ class PrepareServerTest extends PrepareServerCases {
 
     assertThat(note("unfilled")).hasContent("/dev/disk.raw.acko-unfilled");
     assertThat(pod.path("/dev/disk.raw.acko-unfilled")).doesNotExist();
+  }
+
+  @Test
+  void emptyMemberRaisesItsMinimumWhereverTheAgentIsKilled() throws IOException {
+    boolean wasKilled = true;
+    for (int kill = 0; wasKilled; kill++) {
+      pod = new RealPod(directory.resolve("pod" + kill), "demo-0-1", 1);
+      pod.write("/data/test.dat", "");
+      pod.write(PodPaths.OWN_CONF, "service {\n}\nfile /data/test.dat\n");
+      pod.write(PodPaths.RACK_CONF, "");
+      pod.write(PodPaths.inConfigMap(StartupFiles.MEMBERS_HAVE_DATA), "/data/test.dat\n");
+      pod.write(PodPaths.inConfigMap(StartupFiles.REQUIRED_MEMBERS), "1");
+      pod.write(PodPaths.inConfigMap(StartupFiles.MIN_CLUSTER_SIZE), "2");
+      try (ServerSocket heartbeat = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+        pod.write(
+            PodPaths.inConfigMap(StartupFiles.MEMBERS),
+            "demo-0-1.demo/1\n127.0.0.1/" + heartbeat.getLocalPort());
+        assertThat(run(137).code()).as("reports").isZero();
+
+        wasKilled = prepareUntilChange(kill);
+        assertThat(List.of(run(137).code(), run(137).code())).contains(137);
+      }
+      assertThat(pod.read(PodPaths.OWN_CONF)).containsOnlyOnce("min-cluster-size 3");
+      assertThat(pod.read("/data/test.dat.acko-unfilled")).isEqualTo("started\n");
+    }
+  }
+
+  /** Returns whether the task was killed before it had made more than this many changes. */
+  private boolean prepareUntilChange(int count) {
+    AtomicInteger left = new AtomicInteger(count);
+    pod.beforeChange(
+        change -> {
+          if (left.getAndDecrement() == 0) {
+            throw new CancellationException(change);
+          }
+        });
+    try {
+      assertThat(prepare()).isPresent();
+      return false;
+    } catch (CancellationException _) {
+      return true;
+    } finally {
+      pod.beforeChange(_ -> {});
+    }
   }
 }
