@@ -18,11 +18,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 abstract class AwaitFillCases {
   private static final int READINGS = 5;
 
-  abstract void start(RealPod pod, Optional<Integer> raised) throws Exception;
+  /** The running job. */
+  interface Job {
+    void awaitReadings(int count) throws Exception;
 
-  abstract void awaitReadings(FillingServer server, int count) throws Exception;
+    void awaitEnd() throws Exception;
+  }
 
-  abstract void awaitEnd() throws Exception;
+  abstract Job start(RealPod pod, FillingServer server, Optional<Integer> raised) throws Exception;
 
   @ParameterizedTest(name = "{0}")
   @CsvSource(
@@ -49,13 +52,13 @@ abstract class AwaitFillCases {
       Path unfilled = Files.writeString(pod.path(PersistedKey.UNFILLED.key()), onVolume + "\n");
       pod.write(PodPaths.inConfigMap(StartupFiles.MIN_CLUSTER_SIZE), inConfigMap);
 
-      start(pod, Optional.ofNullable(raised));
-      awaitReadings(server, READINGS);
+      Job job = start(pod, server, Optional.ofNullable(raised));
+      job.awaitReadings(READINGS);
       assertThat(server.minimum()).as(name).isEqualTo(present);
       assertThat(unfilled).exists();
 
       server.fill();
-      awaitEnd();
+      job.awaitEnd();
       assertThat(server.minimum()).as(name).isEqualTo(expected);
       assertThat(unfilled).doesNotExist();
       assertThat(onVolume).doesNotExist();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.pod.RealPod;
 import io.acko.domain.manifest.MigrationAgent;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -17,31 +19,32 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(OS.LINUX)
 @Timeout(60)
 class AwaitFillScriptTest extends AwaitFillCases {
-  private Process task;
+  private final List<Process> processes = new ArrayList<>();
 
   @Override
-  void start(RealPod pod, Optional<Integer> raised) throws IOException {
+  Job start(RealPod pod, FillingServer server, Optional<Integer> raised) throws IOException {
     PodShell shell = new PodShell(pod);
     String script = shell.moved(MigrationAgent.SCRIPT).replace("sleep 1;", "sleep 0.01;");
     ProcessBuilder process =
         shell.bash(script, "await-fill", raised.map(String::valueOf).orElse(""));
-    String port = String.valueOf(pod.ports().pod().servicePort());
-    process.environment().put(MigrationAgent.PORT_VARIABLE, port);
-    task = process.start();
-  }
+    process.environment().put(MigrationAgent.PORT_VARIABLE, String.valueOf(server.port()));
+    Process task = process.start();
+    processes.add(task);
+    return new Job() {
+      @Override
+      public void awaitReadings(int count) throws InterruptedException {
+        server.awaitReadings(count);
+      }
 
-  @Override
-  void awaitReadings(FillingServer server, int count) throws InterruptedException {
-    server.awaitReadings(count);
-  }
-
-  @Override
-  void awaitEnd() throws InterruptedException {
-    assertThat(task.waitFor()).isZero();
+      @Override
+      public void awaitEnd() throws InterruptedException {
+        assertThat(task.waitFor()).isZero();
+      }
+    };
   }
 
   @AfterEach
   void stop() {
-    task.destroyForcibly().onExit().join();
+    processes.forEach(task -> task.destroyForcibly().onExit().join());
   }
 }

@@ -15,20 +15,19 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(OS.LINUX)
 @Timeout(60)
 class AwaitFillTest extends AwaitFillCases {
-  private RealPod.Job<Boolean> job;
-
   @Override
-  void start(RealPod pod, Optional<Integer> raised) {
-    job = pod.start(new AwaitFill(pod.ports(), raised));
-  }
+  Job start(RealPod pod, FillingServer server, Optional<Integer> raised) {
+    RealPod.Job<Boolean> task = pod.start(new AwaitFill(pod.ports(), raised));
+    return new Job() {
+      @Override
+      public void awaitReadings(int count) {
+        assertThat(task.steps(count)).isEmpty();
+      }
 
-  @Override
-  void awaitReadings(FillingServer server, int count) {
-    assertThat(job.steps(count)).isEmpty();
-  }
-
-  @Override
-  void awaitEnd() {
-    assertThat(job.steps(2)).isPresent();
+      @Override
+      public void awaitEnd() {
+        assertThat(task.steps(2)).isPresent();
+      }
+    };
   }
 }

@@ -24,8 +24,6 @@ abstract class AwaitResponseCases {
   RealPod pod;
   ServerSocket port;
 
-  abstract void startContainer() throws IOException;
-
   /**
    * Returns the next line of the container's log. Each server logs its two settings, and the jobs
    * beside a server log "agent".
@@ -35,22 +33,22 @@ abstract class AwaitResponseCases {
   /** Returns after this many further requests have got no response. */
   abstract void awaitSilentRounds(int count) throws IOException;
 
-  abstract void stopContainer() throws Exception;
-
+  /** Each subclass then starts the container, and stops it after the test. */
   @BeforeEach
-  void startServerWithMinimumOfThree() throws IOException {
+  void createPodWithMinimumOfThree() throws IOException {
     port = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     pod = new RealPod(directory, "demo-0-0", port.getLocalPort());
     pod.write(PodPaths.OWN_CONF, CONF.formatted(2));
     pod.write(PodPaths.RACK_CONF, CONF.formatted(2));
     setMinimum(3);
-    startContainer();
+  }
+
+  void assertFirstStart() throws IOException {
     assertThat(nextLine()).isEqualTo("server min-cluster-size 3 replication-factor 2");
   }
 
   @AfterEach
-  void stop() throws Exception {
-    stopContainer();
+  void closePort() throws IOException {
     port.close();
   }
 

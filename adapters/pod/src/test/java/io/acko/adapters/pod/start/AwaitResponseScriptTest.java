@@ -9,6 +9,8 @@ import io.acko.domain.observation.WaitingServers;
 import io.acko.domain.pod.PodPaths;
 import java.io.IOException;
 import java.net.Socket;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -29,7 +31,7 @@ class AwaitResponseScriptTest extends AwaitResponseCases {
 
   private Process container;
 
-  @Override
+  @BeforeEach
   void startContainer() throws IOException {
     PodShell shell = new PodShell(pod);
     String script =
@@ -42,6 +44,7 @@ class AwaitResponseScriptTest extends AwaitResponseCases {
     process.environment().put(MigrationAgent.PORT_VARIABLE, String.valueOf(port.getLocalPort()));
     process.environment().put(MigrationAgent.VARIABLE, "echo agent");
     container = process.start();
+    assertFirstStart();
   }
 
   @Override
@@ -58,7 +61,7 @@ class AwaitResponseScriptTest extends AwaitResponseCases {
     }
   }
 
-  @Override
+  @AfterEach
   void stopContainer() throws InterruptedException {
     container.toHandle().destroy();
     assertThat(container.waitFor()).isZero();

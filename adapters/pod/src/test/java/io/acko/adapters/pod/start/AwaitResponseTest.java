@@ -7,8 +7,10 @@ import io.acko.application.pod.PodTask;
 import io.acko.application.pod.start.AwaitResponse;
 import io.acko.application.pod.start.PrepareServer;
 import io.acko.domain.pod.start.StartOrder;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -22,10 +24,11 @@ class AwaitResponseTest extends AwaitResponseCases {
   private RealPod.Job<Boolean> container;
   private int linesRead;
 
-  @Override
-  void startContainer() {
+  @BeforeEach
+  void startContainer() throws IOException {
     pod.limitTimeouts(Duration.ofMillis(50));
     container = pod.start(supervise());
+    assertFirstStart();
   }
 
   private PodTask<Boolean> supervise() {
@@ -63,10 +66,5 @@ class AwaitResponseTest extends AwaitResponseCases {
   @Override
   void awaitSilentRounds(int count) {
     assertThat(container.steps(count)).isEmpty();
-  }
-
-  @Override
-  void stopContainer() {
-    pod.close();
   }
 }
