@@ -2,6 +2,7 @@ package io.acko.domain.manifest;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.config.ServerPort;
+import io.acko.domain.pod.PodVariables;
 import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterSpec;
 import java.util.HashSet;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class AdminPort {
   /** The variable that holds the port number, for the init container and the probes. */
-  public static final String VARIABLE = "ACKO_ADMIN_PORT";
+  public static final String VARIABLE = PodVariables.ADMIN_PORT;
 
   /**
    * The default admin port. Port 3003 is avoided, because it used to be the info port and may still

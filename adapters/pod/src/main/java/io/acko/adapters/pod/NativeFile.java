@@ -25,6 +25,7 @@ final class NativeFile implements AutoCloseable {
   private static final int O_CLOEXEC = 0x80000;
   private static final int LOCK_EX = 2;
   private static final int LOCK_NB = 4;
+  private static final long BLKDISCARD = 0x1277;
   private static final long BLKZEROOUT = 0x127f;
   private static final int EWOULDBLOCK = 11;
 
@@ -72,9 +73,18 @@ final class NativeFile implements AutoCloseable {
 
   /** Lets a block device zero a range of whole sectors itself, and returns whether it has. */
   boolean zeroOut(long offset, long length) {
+    return changeRange(BLKZEROOUT, offset, length);
+  }
+
+  /** Lets a block device discard a range of whole sectors, and returns whether it has. */
+  boolean discard(long offset, long length) {
+    return changeRange(BLKDISCARD, offset, length);
+  }
+
+  private boolean changeRange(long request, long offset, long length) {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment range = arena.allocateFrom(JAVA_LONG, offset, length);
-      return call(IOCTL, descriptor, BLKZEROOUT, range) == 0;
+      return call(IOCTL, descriptor, request, range) == 0;
     }
   }
 

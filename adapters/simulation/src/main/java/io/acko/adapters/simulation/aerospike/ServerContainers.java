@@ -55,7 +55,6 @@ final class ServerContainers {
   private final ServerConfFiles confFiles;
   private final MigrationAgents migrations;
   private final WitnessKeepers witnesses;
-  private final HeaderKeys headers;
 
   /** The containers that the kubelet regards as running, by pod UID. */
   private final Map<String, Run> runs = new TreeMap<>();
@@ -82,18 +81,16 @@ final class ServerContainers {
       Mesh mesh,
       PodServers servers,
       SimulatedAgents agents,
-      MigrationAgents migrations,
-      HeaderKeys headers) {
+      MigrationAgents migrations) {
     this.engine = engine;
     this.store = store;
     this.random = engine.seed().stream("fabric");
     this.mesh = mesh;
     this.servers = servers;
     this.agents = agents;
-    this.confFiles = new ServerConfFiles(store, agents);
+    this.confFiles = new ServerConfFiles(store, mesh.files(), agents);
     this.migrations = migrations;
     this.witnesses = new WitnessKeepers(store, agents);
-    this.headers = headers;
   }
 
   /** Tells the kubelet of each container that ends before its server has started. */
@@ -136,7 +133,6 @@ final class ServerContainers {
       return;
     }
     if (spec(pod).hasMigrationAgent()) {
-      confFiles.provide(pod);
       prepare(run);
     } else {
       // The container of the Go operator runs the server directly.
@@ -299,7 +295,6 @@ final class ServerContainers {
   /** Returns whether the server has ended with the exit code 0. */
   private boolean stop(Server server, boolean isOrderly) {
     mesh.advance(now());
-    headers.update(server);
     boolean succeeds = isOrderly && server.isRunning();
     mesh.stop(server, isOrderly, now());
     return succeeds;

@@ -8,29 +8,26 @@ import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.ServerStartParameters;
-import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.adapters.simulation.kubernetes.ContainerExit;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
-import io.acko.adapters.simulation.kubernetes.PodFiles;
 import io.acko.adapters.simulation.kubernetes.ProjectedFiles;
-import io.acko.adapters.simulation.kubernetes.RefillContainer;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.pod.InitialConf;
 import io.acko.adapters.simulation.pod.PodServers;
 import io.acko.adapters.simulation.pod.PodServers.Running;
 import io.acko.adapters.simulation.pod.ServerPodSpec;
 import io.acko.adapters.simulation.pod.SimulatedAgents;
+import io.acko.adapters.simulation.pod.SimulatedInitContainers;
 import io.acko.domain.failure.Reading;
-import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.observation.AerospikeEndpoint;
-import io.acko.domain.observation.ObservedRefill;
-import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.observation.WaitingServers;
+import io.acko.domain.pod.conf.OwnConf;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -38,15 +35,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 /** Runs a simulated Aerospike server in each pod of the simulated Kubernetes cluster. */
 public final class SimulatedAerospike implements StoreChange.Listener {
   private static final Duration FOR_EVER = Duration.ofSeconds(Long.MAX_VALUE);
-
-  private static final Duration INIT_CONTAINER_TIMEOUT = Duration.ofSeconds(4);
-
-  private static final Pattern SEED = Pattern.compile("\\smesh-seed-address-port ([^. ]+)");
 
   private final SimulationEngine engine;
   private final ObjectStore store;
@@ -55,7 +47,6 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private final PodServers servers = new PodServers();
   private final SimulatedAgents agents;
   private final MigrationAgents migrations;
-  private final HeaderKeys headers;
   private final ServerContainers containers;
 
   private final InProcessAerospikeNodes nodes = new InProcessAerospikeNodes(this::reach);
@@ -72,24 +63,18 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     this.engine = engine;
     this.store = store;
     this.mesh = new Mesh(settings, engine.seed().stream("mesh"));
-    this.headers = new HeaderKeys(mesh);
     ProjectedFiles files = new ProjectedFiles(engine);
     this.agents = new SimulatedAgents(engine, store, mesh, servers, files);
     this.migrations = new MigrationAgents(engine, mesh, files, agents);
-    this.containers =
-        new ServerContainers(engine, store, mesh, servers, agents, migrations, headers);
+    this.containers = new ServerContainers(engine, store, mesh, servers, agents, migrations);
     store.listen(files);
     store.listen(this);
   }
 
-  /** Lets a locked data file stop the init containers and the start script of another pod. */
-  public void lockDataFiles(SimulatedKubernetes kubernetes) {
-    kubernetes.setFileLocks(locks());
+  /** Lets the kubelet run the init containers, and notice a start script that gives up. */
+  public void runIn(SimulatedKubernetes kubernetes) {
+    kubernetes.setInitProcesses(new SimulatedInitContainers(store, mesh, servers, agents));
     containers.reportEndsTo(kubernetes::failStart);
-  }
-
-  private DataFileLocks locks() {
-    return new DataFileLocks(store, servers::lockHolders, headers);
   }
 
   /** Returns the agents of all pods. */
@@ -154,70 +139,6 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     return !waitsForCluster || server(pod.key()).filter(mesh::hasJoined).isPresent();
   }
 
-  /**
-   * Returns whether the init container lets a pod start. The ConfigMap can list the members, which
-   * are the pods that hold records. A pod that is not listed must first reach enough of them.
-   * Without a minimum, every pod also looks for its peers.
-   */
-  public boolean reachesCluster(StoredObject pod) {
-    JsonObject configMap = PodFiles.of(store, pod);
-    return (isMember(pod, configMap) || reachesMembers(pod, configMap))
-        && hasFoundPeers(pod, PodFiles.inConfigMap(store, pod));
-  }
-
-  /** Returns false while a server without a minimum could form a cluster beside the real one. */
-  private boolean hasFoundPeers(StoredObject pod, JsonObject configMap) {
-    if (!StartupFiles.looksForPeers(configMap)
-        || !configMap.has(StartupFiles.KUBERNETES_NAMESPACE)) {
-      return true;
-    }
-    List<ObjectKey> peers =
-        SEED.matcher(configMap.text("aerospike.conf").orElse(""))
-            .results()
-            .map(seed -> pod.key().sibling(Kinds.POD, seed.group(1)))
-            .filter(peer -> !peer.equals(pod.key()))
-            .toList();
-    List<String> lost = configMap.text(StartupFiles.LOST_PODS).orElse("").lines().toList();
-    boolean reachesOne =
-        peers.stream()
-            .flatMap(peer -> server(peer).stream())
-            .anyMatch(server -> server.isOpen() && !server.isCutOff());
-    boolean noneRuns =
-        peers.stream().allMatch(peer -> lost.contains(peer.name()) || !timesOut(peer));
-    return peers.isEmpty() || (mesh.resolvesNames() && (reachesOne || noneRuns));
-  }
-
-  /** Returns whether the pod has an address at which connections time out. */
-  private boolean timesOut(ObjectKey pod) {
-    return server(pod).filter(server -> server.isRunning() && server.isCutOff()).isPresent()
-        || store
-            .get(pod)
-            .filter(found -> found.pod().nodeUnreachable() && !found.pod().address().isEmpty())
-            .isPresent();
-  }
-
-  private static boolean isMember(StoredObject pod, JsonObject configMap) {
-    return StartupFiles.members(configMap).contains(pod.key().name());
-  }
-
-  private boolean reachesMembers(StoredObject pod, JsonObject configMap) {
-    if (configMap.text(StartupFiles.MEMBERS).isEmpty()) {
-      return true;
-    }
-    List<String> members = StartupFiles.members(configMap);
-    long reached = members.stream().filter(member -> reaches(pod, member)).count();
-    int required = StartupFiles.number(configMap, StartupFiles.REQUIRED_MEMBERS).orElse(1);
-    int others = members.size() - 1;
-    return reached
-        >= (isMember(pod, configMap) && others > 0 ? Math.min(required, others) : required);
-  }
-
-  private boolean reaches(StoredObject pod, String member) {
-    return server(pod.key().sibling(Kinds.POD, member))
-        .filter(server -> server.isOpen() && !server.isCutOff() && mesh.resolvesNames())
-        .isPresent();
-  }
-
   /** Returns the {@code aerospike.conf} with which the pod's server would start now. */
   public Optional<String> conf(StoredObject pod) {
     return containers.conf(pod);
@@ -228,8 +149,9 @@ public final class SimulatedAerospike implements StoreChange.Listener {
    * machine. A configuration is not judged while it needs an access address that the pod lacks.
    */
   public Optional<String> rejectionOfNextConf(StoredObject pod) {
-    return new ServerPodSpec(store, pod)
-        .nextConf()
+    return new InitialConf(store, pod)
+        .ofRack()
+        .map(OwnConf::text)
         .filter(conf -> !conf.contains(" MY_"))
         .flatMap(conf -> ServerConf.open(Optional.of(conf), HostEnvironment.GOOD).rejected())
         .map(StartupError::text);
@@ -276,18 +198,6 @@ public final class SimulatedAerospike implements StoreChange.Listener {
         .flatMap(waits -> open.map(found -> found.handler().answerLate(command, now(), waits)));
   }
 
-  /**
-   * Sends an init container's info command to the server at {@code HOST:PORT}, and returns the
-   * response.
-   */
-  public Optional<String> infoAt(String address, String command) {
-    String[] parts = address.split(":", 2);
-    return reach(
-            new AerospikeEndpoint("", parts[0], Integer.parseInt(parts[1])), INIT_CONTAINER_TIMEOUT)
-        .known()
-        .map(server -> server.apply(command));
-  }
-
   /** Returns all simulated servers and their storage, advanced to the current time. */
   public Mesh mesh() {
     mesh.advance(now());
@@ -303,15 +213,6 @@ public final class SimulatedAerospike implements StoreChange.Listener {
       return;
     }
     StoredObject pod = change.after();
-    emptied(change).forEach(mesh::wipe);
-    if (change.before().pod().refillReport().isEmpty()
-        && pod.pod().refillReport().equals(Optional.of(ObservedRefill.EMPTIED))) {
-      VolumeMounts mounts = new ServerPodSpec(store, pod).mounts();
-      RefillContainer.of(pod)
-          .orElseThrow()
-          .authorizedPaths()
-          .forEach(path -> mesh.empty(mounts.volume(path), path));
-    }
     boolean runs = pod.pod().running() && change.kind() != StoreChange.Kind.DELETED;
     if (!runs) {
       containers.stop(pod);
@@ -325,13 +226,6 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     } else {
       containers.start(pod);
     }
-  }
-
-  /** Returns the PVCs that the pod's init container has just cleared. */
-  private List<String> emptied(StoreChange change) {
-    StoredObject pod = change.after();
-    boolean now = pod.pod().volumesInitialized() && !change.before().pod().volumesInitialized();
-    return now ? new ServerPodSpec(store, pod).volumesToErase() : List.of();
   }
 
   /**

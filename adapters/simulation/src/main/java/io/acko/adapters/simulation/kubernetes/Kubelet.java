@@ -2,12 +2,10 @@ package io.acko.adapters.simulation.kubernetes;
 
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.MigrationAgent;
-import io.acko.domain.observation.ObservedRefill;
-import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -41,7 +38,6 @@ final class Kubelet implements StoreChange.Listener {
   private final ObjectStore store;
   private final RandomStream random;
   private final Scheduler scheduler;
-  private final InitContainers initContainers;
   private final ProjectedFiles files;
 
   /** The UIDs of the pods whose startup has begun. */
@@ -56,15 +52,11 @@ final class Kubelet implements StoreChange.Listener {
   /** How long each pod waits if the current run of its server fails to start, by UID. */
   private final Map<String, Duration> crashWaits = new TreeMap<>();
 
-  /** The UIDs of the pods whose init container has refused to erase a volume that was in use. */
-  private final Set<String> refusedErasure = new TreeSet<>();
-
-  private Optional<FileLocks> locks = Optional.empty();
-  private Predicate<StoredObject> reachesCluster = _ -> true;
+  private InitProcesses initProcesses = InitProcesses.NONE;
+  private Predicate<StoredObject> mayInitialize = _ -> true;
   private PodBehavior behavior = PodBehavior.HEALTHY;
   private Function<StoredObject, Optional<ContainerExit>> startupCheck = _ -> Optional.empty();
   private Predicate<StoredObject> joinCheck = _ -> true;
-  private BiFunction<String, String, Optional<String>> info = (_, _) -> Optional.empty();
 
   /** The number of pod IPs assigned so far. */
   private int addresses;
@@ -75,13 +67,12 @@ final class Kubelet implements StoreChange.Listener {
     this.scheduler = scheduler;
     this.engine = engine;
     this.store = store;
-    this.initContainers = new InitContainers(store);
     this.files = new ProjectedFiles(engine);
     this.random = engine.seed().stream("kubelet");
   }
 
   void setReachabilityCheck(Predicate<StoredObject> check) {
-    reachesCluster = check;
+    mayInitialize = check;
   }
 
   void setPodBehavior(PodBehavior next) {
@@ -92,8 +83,8 @@ final class Kubelet implements StoreChange.Listener {
     startupCheck = server;
   }
 
-  void setFileLocks(FileLocks servers) {
-    locks = Optional.of(servers);
+  void setInitProcesses(InitProcesses processes) {
+    initProcesses = processes;
   }
 
   /** Ends the run of a container whose start script has given up before it started the server. */
@@ -102,10 +93,6 @@ final class Kubelet implements StoreChange.Listener {
         .filter(pod -> pod.pod().running() && pod.pod().address().equals(seen.pod().address()))
         .ifPresent(
             pod -> crashed(pod, end, crashWaits.getOrDefault(pod.uid().text(), FIRST_CRASH_WAIT)));
-  }
-
-  void setInfoAccess(BiFunction<String, String, Optional<String>> servers) {
-    info = servers;
   }
 
   /** Gives new pods only an IPv6 address, with which the server cannot start. */
@@ -127,7 +114,6 @@ final class Kubelet implements StoreChange.Listener {
     if (change.kind() == StoreChange.Kind.DELETED) {
       begun.remove(pod.uid().text());
       crashWaits.remove(pod.uid().text());
-      refusedErasure.remove(pod.uid().text());
       ending.remove(pod.uid().text());
     } else if (pod.terminating()) {
       end(pod);
@@ -167,85 +153,59 @@ final class Kubelet implements StoreChange.Listener {
       living(seen)
           .ifPresent(pod -> update(pod, state -> state.unreadySince(Optional.of(pod.createdAt()))));
     } else {
-      initialize(seen, engine.now());
+      initialize(seen);
     }
   }
 
-  /** Runs the init containers, which started at the given time, and then the server. */
-  private void initialize(StoredObject seen, Instant since) {
+  private void initialize(StoredObject seen) {
     living(seen)
         .ifPresent(
             pod -> {
-              if (!initContainers.haveOwnConfiguration(pod)) {
-                // The timeout for the operator's commands starts only once the pod has its
-                // configuration.
-                engine.after(INIT_POLL_INTERVAL, () -> initialize(pod, engine.now()));
-                return;
-              }
-              boolean timedOut = !engine.now().isBefore(since.plus(StartupFiles.OPERATOR_TIMEOUT));
-              if (reachesCluster.test(pod)
-                  && initContainers.haveAddresses(pod, timedOut)
-                  && !refusesErasure(pod)
-                  && initContainers.prepareVolumes(
-                      pod, timedOut, () -> update(pod, PodState::withVolumesPrepared))) {
-                refill(pod, new RefillRun(info, engine.now()));
+              if (mayInitialize.test(pod)) {
+                runInitContainers(pod, pod.spec().list("initContainers").maps(), FIRST_CRASH_WAIT);
               } else {
-                engine.after(INIT_POLL_INTERVAL, () -> initialize(pod, since));
+                engine.after(INIT_POLL_INTERVAL, () -> initialize(pod));
               }
             });
   }
 
   /**
-   * Returns whether the pod has found a locked file on a volume that it should erase. The pod then
-   * never starts. The model does not show the failure of that init container in the pod's status.
+   * Runs these init containers one after the other, and then the server. A container that fails
+   * runs again. The model does not show that failure in the pod's status.
    */
-  private boolean refusesErasure(StoredObject pod) {
-    if (!pod.pod().volumesInitialized() && locks.filter(all -> all.blockErasure(pod)).isPresent()) {
-      refusedErasure.add(pod.uid().text());
-    }
-    return refusedErasure.contains(pod.uid().text());
-  }
-
-  /** Returns why an authorized refill keeps the storage; empty if every file may be emptied. */
-  private Optional<String> refusalOfRefill(StoredObject pod, RefillContainer container) {
-    Optional<String> key = container.leftKey();
-    for (String path : container.authorizedPaths()) {
-      if (locks.filter(all -> all.isLocked(pod, path)).isPresent()) {
-        return Optional.of("another server uses the data file " + path);
-      }
-      if (key.isPresent()
-          && locks.filter(all -> all.isOfAnotherCluster(pod, path, key.get())).isPresent()) {
-        return Optional.of("the last server did not use " + path);
-      }
-    }
-    return Optional.empty();
-  }
-
-  /**
-   * Runs the init container for a refill (a restart with empty storage), if the pod has that
-   * container. Then starts the server.
-   */
-  private void refill(StoredObject seen, RefillRun run) {
-    Optional<StoredObject> pod = living(seen).filter(one -> !lacksServerImage(one));
-    Optional<RefillContainer> container = pod.flatMap(RefillContainer::of);
-    if (container.isEmpty()) {
+  private void runInitContainers(StoredObject seen, List<JsonObject> left, Duration crashWait) {
+    Optional<StoredObject> pod = living(seen);
+    if (pod.isEmpty() || left.isEmpty() || StoredObject.isUnpullable(left.getFirst())) {
       start(seen, FIRST_CRASH_WAIT);
       return;
     }
-    boolean due =
-        files.configMapEntry(pod.get(), StartupFiles.REFILL_DUE, engine.now()).isPresent();
-    run.poll(container.get(), due, engine.now())
-        .map(
-            report ->
-                report.equals(ObservedRefill.EMPTIED)
-                    ? refusalOfRefill(pod.get(), container.get()).orElse(report)
-                    : report)
-        .ifPresentOrElse(
-            report -> {
-              update(pod.get(), state -> state.withRefillReport(report));
-              start(seen, FIRST_CRASH_WAIT);
-            },
-            () -> engine.after(INIT_POLL_INTERVAL, () -> refill(seen, run)));
+    initProcesses.run(
+        pod.get(),
+        left.getFirst(),
+        () -> living(seen).isPresent(),
+        end -> {
+          if (end.exitCode() == 0) {
+            report(seen, left.getFirst().text("name").orElse(""), end.message());
+            runInitContainers(seen, left.subList(1, left.size()), FIRST_CRASH_WAIT);
+          } else {
+            engine.after(crashWait, () -> runInitContainers(seen, left, backedOff(crashWait)));
+          }
+        });
+  }
+
+  /** Shows the success of an init container, if the operator reads that container's status. */
+  private void report(StoredObject seen, String container, String message) {
+    StoredObject pod = living(seen).orElseThrow();
+    switch (container) {
+      case ObjectNames.INIT_CONTAINER -> update(pod, state -> state.withConfReport(message));
+      case ObjectNames.VOLUMES_CONTAINER -> update(pod, PodState::withVolumesPrepared);
+      case ObjectNames.REFILL_CONTAINER -> update(pod, state -> state.withRefillReport(message));
+      default -> {}
+    }
+  }
+
+  private static Duration backedOff(Duration wait) {
+    return Collections.min(List.of(wait.multipliedBy(2), LONGEST_CRASH_WAIT));
   }
 
   private void start(StoredObject seen, Duration crashWait) {
@@ -272,9 +232,8 @@ final class Kubelet implements StoreChange.Listener {
               }
               crashWaits.put(pod.uid().text(), crashWait);
               String ip = "10.0." + ++addresses / 250 + "." + (addresses % 250 + 1);
-              update(
-                  pod,
-                  state -> state.initialised(PodFiles.of(store, pod)).started(ip, engine.now()));
+              initProcesses.changeAddress(pod, ip);
+              update(pod, state -> state.started(ip, engine.now()));
               // A preflight pod has no data to load.
               Duration warming =
                   pod.isPreflightPod()
@@ -305,12 +264,9 @@ final class Kubelet implements StoreChange.Listener {
             + ": back-off "
             + wait.toSeconds()
             + "s restarting";
-    update(
-        pod, state -> state.initialised(PodFiles.of(store, pod)).failing(why, end, engine.now()));
-    Duration doubled = wait.multipliedBy(2);
-    Duration next = doubled.compareTo(LONGEST_CRASH_WAIT) > 0 ? LONGEST_CRASH_WAIT : doubled;
+    update(pod, state -> state.failing(why, end, engine.now()));
     if (!pod.isPreflightPod()) {
-      engine.after(wait, () -> start(pod, next));
+      engine.after(wait, () -> start(pod, backedOff(wait)));
     }
   }
 

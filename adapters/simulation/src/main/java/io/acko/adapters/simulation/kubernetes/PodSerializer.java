@@ -133,11 +133,9 @@ public final class PodSerializer {
 
   private List<JsonObject> initContainers() {
     List<JsonObject> containers = new ArrayList<>();
-    if (!state.configFiles().isEmpty()) {
-      String addresses = PodFiles.addresses(pod, state.configFiles());
-      String report = state.configFilesHash() + (addresses.isEmpty() ? "" : " " + addresses);
-      containers.add(completed(ObjectNames.INIT_CONTAINER, report));
-    }
+    state
+        .confReport()
+        .ifPresent(report -> containers.add(completed(ObjectNames.INIT_CONTAINER, report)));
     if (state.volumesInitialized()) {
       containers.add(completed(ObjectNames.VOLUMES_CONTAINER, ""));
     }

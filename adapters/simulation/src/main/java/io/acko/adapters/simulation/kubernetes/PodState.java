@@ -1,7 +1,5 @@
 package io.acko.adapters.simulation.kubernetes;
 
-import io.acko.domain.json.JsonObject;
-import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.PodProblem;
 import java.time.Instant;
 import java.util.Optional;
@@ -21,7 +19,7 @@ import java.util.function.Consumer;
  * @param terminations how often the server container has ended in this pod
  * @param nodeUnreachable whether the Kubernetes node is unreachable
  * @param volumesInitialized whether the volume init container has succeeded
- * @param configFiles the ConfigMap data that the init container copied
+ * @param confReport the termination message of the init container that writes aerospike.conf
  * @param refillReport the termination message of the init container for a refill, which is a
  *     restart with empty storage
  * @param evicted whether the eviction API has set the condition DisruptionTarget
@@ -39,7 +37,7 @@ public record PodState(
     int terminations,
     boolean nodeUnreachable,
     boolean volumesInitialized,
-    JsonObject configFiles,
+    Optional<String> confReport,
     Optional<String> refillReport,
     boolean evicted)
     implements ObjectStatus {
@@ -106,7 +104,7 @@ public record PodState(
         /* terminations= */ 0,
         /* nodeUnreachable= */ false,
         /* volumesInitialized= */ false,
-        JsonObject.EMPTY,
+        Optional.empty(),
         Optional.empty(),
         /* evicted= */ false);
   }
@@ -187,13 +185,8 @@ public record PodState(
         });
   }
 
-  PodState initialised(JsonObject files) {
-    return with(next -> next.configFiles = files);
-  }
-
-  /** Returns the configuration hash that the init container reported, or an empty string. */
-  public String configFilesHash() {
-    return ConfigHash.in(configFiles);
+  PodState withConfReport(String report) {
+    return with(next -> next.confReport = Optional.of(report));
   }
 
   /** Returns whether the server container last ended to report a missing data file. */
@@ -250,7 +243,7 @@ public record PodState(
     int terminations = terminations();
     boolean nodeUnreachable = nodeUnreachable();
     boolean volumesInitialized = volumesInitialized();
-    JsonObject configFiles = configFiles();
+    Optional<String> confReport = confReport();
     Optional<String> refillReport = refillReport();
     boolean evicted = evicted();
 
@@ -268,7 +261,7 @@ public record PodState(
           terminations,
           nodeUnreachable,
           volumesInitialized,
-          configFiles,
+          confReport,
           refillReport,
           evicted);
     }

@@ -38,7 +38,7 @@ public final class ProjectedFiles implements StoreChange.Listener {
    */
   private final Map<String, NavigableMap<Instant, JsonObject>> annotations = new TreeMap<>();
 
-  /** When the pod's init containers last ran, by pod UID. Its files were current then. */
+  /** When the pod's first init container last ran, by pod UID. Its files were current then. */
   private final Map<String, Instant> initializations = new TreeMap<>();
 
   public ProjectedFiles(SimulationEngine engine) {
@@ -58,7 +58,7 @@ public final class ProjectedFiles implements StoreChange.Listener {
           history.isEmpty() ? engine.now() : engine.now().plus(ANNOTATION_DELAY),
           object.metadata().map("annotations"));
       PodState before = change.before().pod();
-      if (before.configFiles().isEmpty() || before.nodeUnreachable()) {
+      if (before.confReport().isEmpty() || before.nodeUnreachable()) {
         initializations.put(object.uid().text(), engine.now());
       }
     }
@@ -77,7 +77,7 @@ public final class ProjectedFiles implements StoreChange.Listener {
   /** Like {@link #atServerStart}, at a time that is not later than now. */
   public JsonObject configMap(StoredObject pod, JsonObject current, Instant time) {
     Instant initialized = initializations.get(pod.uid().text());
-    if (initialized == null || pod.pod().configFiles().isEmpty()) {
+    if (initialized == null || pod.pod().confReport().isEmpty()) {
       return current;
     }
     Instant synced = Collections.max(List.of(initialized, lastSync(pod, time)));

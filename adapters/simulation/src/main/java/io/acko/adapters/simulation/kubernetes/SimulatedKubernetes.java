@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -100,9 +99,9 @@ public final class SimulatedKubernetes {
     kubelet.setStartupCheck(server);
   }
 
-  /** Lets the init containers see which data files the servers have locked. */
-  public void setFileLocks(FileLocks servers) {
-    kubelet.setFileLocks(servers);
+  /** Sets what runs in the init containers. */
+  public void setInitProcesses(InitProcesses processes) {
+    kubelet.setInitProcesses(processes);
   }
 
   /** Ends this run of the pod's server container, because its start script has failed. */
@@ -110,7 +109,7 @@ public final class SimulatedKubernetes {
     kubelet.failStart(pod, end);
   }
 
-  /** Sets whether the init container of a pod reaches the running members. */
+  /** Delays the init containers of a new pod for as long as the check is false. */
   public void setReachabilityCheck(Predicate<StoredObject> check) {
     kubelet.setReachabilityCheck(check);
   }
@@ -118,11 +117,6 @@ public final class SimulatedKubernetes {
   /** Sets what the readiness probe requires of a newly started server. */
   public void setJoinCheck(Predicate<StoredObject> server) {
     kubelet.setJoinCheck(server);
-  }
-
-  /** Sets how an init container sends an info command to the server at {@code HOST:PORT}. */
-  public void setInfoAccess(BiFunction<String, String, Optional<String>> servers) {
-    kubelet.setInfoAccess(servers);
   }
 
   /** Gives new pods only an IPv6 address, with which the server cannot start. */

@@ -288,8 +288,12 @@ public final class StoredObject {
   /** Returns the first container of this pod whose image is in {@link #EMPTY_REGISTRY}. */
   public Optional<JsonObject> unpullableContainer() {
     return Stream.concat(spec().objects("containers"), spec().objects("initContainers"))
-        .filter(one -> MutatingAdmission.requestedImage(one).startsWith(EMPTY_REGISTRY))
+        .filter(StoredObject::isUnpullable)
         .findFirst();
+  }
+
+  static boolean isUnpullable(JsonObject container) {
+    return MutatingAdmission.requestedImage(container).startsWith(EMPTY_REGISTRY);
   }
 
   /**

@@ -5,7 +5,7 @@ import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
-import io.acko.domain.json.JsonObject;
+import io.acko.domain.pod.conf.OwnConf;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -45,12 +45,11 @@ record DataFiles(Server server, String namespace) {
     return areOn(store.list(Kinds.PVC).stream().filter(pvc -> !pvc.terminating()).toList());
   }
 
-  /** Returns whether the {@code aerospike.conf} among these files names all the paths. */
-  boolean areNamedIn(JsonObject configFiles) {
-    Optional<String> conf = configFiles.text("aerospike.conf");
+  /** Returns whether this {@code aerospike.conf} names all the paths. */
+  boolean areNamedIn(Optional<OwnConf> conf) {
     // A missing ConfigMap is created again before a server starts, so it proves no change.
     return conf.isEmpty()
-        || paths().stream().allMatch(path -> conf.get().contains(" " + path + "\n"));
+        || paths().stream().allMatch(path -> conf.get().text().contains(" " + path + "\n"));
   }
 
   /** Returns whether a server with this configuration starts empty, whatever the files hold. */

@@ -9,11 +9,11 @@ import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.ServerStartParameters;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
-import io.acko.adapters.simulation.kubernetes.PodFiles;
 import io.acko.adapters.simulation.kubernetes.SimulatedKubernetes;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.pod.InitialConf;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -178,7 +178,9 @@ public final class LastReplicaOracle implements Oracle, MeshListener {
         .filter(server -> server.startParameters().names().contains(pod.key().name()))
         .filter(server -> isReadable(server) && !SimulatedKubernetes.hasLostVolume(store, pod))
         .filter(
-            server -> new DataFiles(server, client.namespace()).areNamedIn(PodFiles.of(store, pod)))
+            server ->
+                new DataFiles(server, client.namespace())
+                    .areNamedIn(new InitialConf(store, pod).in(aerospike.mesh().files())))
         .findFirst();
   }
 
@@ -195,7 +197,7 @@ public final class LastReplicaOracle implements Oracle, MeshListener {
     DataFiles files = new DataFiles(server, client.namespace());
     return files.areOnLastingPvcs(store)
         && !files.areIgnoredAtStart()
-        && files.areNamedIn(PodFiles.ofNewPod(store, pod));
+        && files.areNamedIn(new InitialConf(store, pod).ofNewPod());
   }
 
   /**

@@ -57,12 +57,22 @@ final class KubeletFiles implements SimulatedTextFiles.ProjectedPaths {
     return path.startsWith(PodPaths.CONFIG_MAP) || annotations.containsKey(path);
   }
 
+  @Override
+  public boolean isDirectory(String path) {
+    return annotations.keySet().stream().anyMatch(file -> file.startsWith(path + "/"));
+  }
+
   /** The file of a missing annotation is empty. */
   @Override
   public Optional<String> read(String path) {
     String annotation = annotations.get(path);
     if (annotation != null) {
-      return Optional.of(history.annotation(pod, annotation, time.get()).orElse(""));
+      // The annotations of a preflight pod never change, and have no history.
+      Optional<String> text =
+          pod.isPreflightPod()
+              ? pod.annotation(annotation)
+              : history.annotation(pod, annotation, time.get());
+      return Optional.of(text.orElse(""));
     }
     StoredObject now = store.get(pod.key()).filter(one -> one.uid().equals(pod.uid())).orElse(pod);
     return history

@@ -1,13 +1,11 @@
 package io.acko.adapters.simulation.pod;
 
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
-import io.acko.adapters.simulation.aerospike.conf.PodConf;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.adapters.simulation.aerospike.server.ServerStartParameters;
 import io.acko.adapters.simulation.aerospike.server.VolumeMounts;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
-import io.acko.adapters.simulation.kubernetes.PodFiles;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.MigrationAgent;
@@ -34,32 +32,6 @@ public record ServerPodSpec(ObjectStore store, StoredObject pod) {
   private static final Pattern VERSION = Pattern.compile("[0-9]+\\.[0-9]+\\.[0-9]+\\.[0-9]+");
   private static final int SERVICE_PORT = 3000;
 
-  /** Returns {@code aerospike.conf} as the init container writes it. */
-  public Optional<String> conf() {
-    return PodFiles.of(store, pod).text("aerospike.conf").map(filling()::filledIn);
-  }
-
-  /** Returns the ConfigMap's {@code aerospike.conf}, filled in with the values of this pod. */
-  public Optional<String> nextConf() {
-    return PodFiles.inConfigMap(store, pod).text("aerospike.conf").map(filling()::filledIn);
-  }
-
-  private PodConf filling() {
-    return new PodConf(
-        pod.key().name(),
-        address(),
-        pod.pod().node(),
-        PodFiles.addresses(pod, PodFiles.of(store, pod)));
-  }
-
-  /**
-   * Returns the pod IP. Before the pod has one, returns an arbitrary address, which is enough to
-   * validate the configuration.
-   */
-  private String address() {
-    return pod.pod().address().isEmpty() ? "10.0.0.0" : pod.pod().address();
-  }
-
   public ServerStartParameters order(ServerConf conf, HostEnvironment host) {
     return new ServerStartParameters(
         conf,
@@ -82,7 +54,7 @@ public record ServerPodSpec(ObjectStore store, StoredObject pod) {
   }
 
   /** Returns the server version in the image name, or a default if the name has no version. */
-  private String build() {
+  String build() {
     Matcher version = VERSION.matcher(server().flatMap(one -> one.text("image")).orElse(""));
     return version.find() ? version.group() : ServerStartParameters.MEASURED_BUILD;
   }
@@ -161,16 +133,6 @@ public record ServerPodSpec(ObjectStore store, StoredObject pod) {
       volumes.put(path, name + mount.text("subPath").map(under -> "/" + under).orElse(""));
     }
     return new VolumeMounts(volumes, pod.uid().text());
-  }
-
-  /** Returns the PVCs that the operator has told the pod to erase, named as in {@link #mounts}. */
-  public List<String> volumesToErase() {
-    return Stream.of(pod.annotation(ObjectNames.VOLUME_INIT_COMMAND).orElse("").split(" ", -1))
-        .filter(word -> word.contains("="))
-        .map(word -> word.substring(0, word.indexOf('=')) + "-" + pod.key().name())
-        .flatMap(claim -> store.get(pod.key().sibling(Kinds.PVC, claim)).stream())
-        .map(ServerPodSpec::place)
-        .toList();
   }
 
   private static String place(StoredObject pvc) {

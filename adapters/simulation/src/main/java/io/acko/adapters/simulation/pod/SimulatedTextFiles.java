@@ -17,6 +17,8 @@ final class SimulatedTextFiles implements TextFiles {
   interface ProjectedPaths {
     boolean covers(String path);
 
+    boolean isDirectory(String path);
+
     Optional<String> read(String path);
   }
 
@@ -37,7 +39,7 @@ final class SimulatedTextFiles implements TextFiles {
 
   @Override
   public boolean exists(String path) {
-    return read(path).isPresent();
+    return read(path).isPresent() || projected.isDirectory(path);
   }
 
   /** A kill can come between the truncation and the write. */

@@ -45,9 +45,7 @@ public final class SimulationEnvironment {
     kubernetes = new SimulatedKubernetes(engine);
     aerospike = new SimulatedAerospike(engine, kubernetes.store(), servers);
     kubernetes.setStartupCheck(aerospike::startupFailure);
-    aerospike.lockDataFiles(kubernetes);
-    kubernetes.setInfoAccess(aerospike::infoAt);
-    kubernetes.setReachabilityCheck(aerospike::reachesCluster);
+    aerospike.runIn(kubernetes);
     kubernetes.setJoinCheck(aerospike::passesReadinessProbe);
     operator = new SimulatedOperator(engine, kubernetes, aerospike);
     user = new SimulatedUser(engine, kubernetes.store(), cluster, new SpecBuilder());

@@ -27,6 +27,7 @@ final class ThreePods {
   private final List<String> muted = new ArrayList<>();
 
   ThreePods() {
+    aerospike.runIn(kubernetes);
     aerospike.mute(pod -> muted.contains(pod.key().name()));
     ReconcilePlanner reconciliation = new ReconcilePlanner("test", CircuitBreakerConfig.DEFAULT);
     var bare = Clusters.bare(Clusters.resource(Clusters.spec(3)));

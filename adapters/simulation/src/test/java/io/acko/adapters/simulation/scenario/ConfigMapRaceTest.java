@@ -67,9 +67,9 @@ class ConfigMapRaceTest {
   }
 
   private void assertStartsWithDifferentConfig() {
-    cluster.await(() -> pod().filter(pod -> !pod.pod().configFiles().isEmpty()).isPresent());
+    cluster.await(() -> pod().filter(pod -> pod.pod().confReport().isPresent()).isPresent());
     StoredObject pod = pod().orElseThrow();
-    assertThat(pod.pod().configFilesHash())
+    assertThat(pod.pod().confReport().orElseThrow())
         .isNotEmpty()
         .isNotEqualTo(pod.annotation(ObjectNames.CONFIG_HASH).orElseThrow());
   }

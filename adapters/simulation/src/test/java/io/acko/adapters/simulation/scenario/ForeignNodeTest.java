@@ -3,7 +3,6 @@ package io.acko.adapters.simulation.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
-import io.acko.adapters.simulation.aerospike.conf.PodConf;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.ServerStartParameters;
@@ -12,12 +11,15 @@ import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
+import io.acko.domain.pod.conf.PodEnvironment;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ClusterPhase;
 import io.acko.domain.status.Condition;
 import io.acko.domain.status.ConditionType;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -49,10 +51,12 @@ class ForeignNodeTest {
             .get(FIRST.sibling("ConfigMap", FILES))
             .flatMap(map -> map.body().map("data").text("aerospike.conf"))
             .orElseThrow();
+    PodEnvironment outside =
+        PodEnvironment.of(Map.of("POD_NAME", pod, "POD_IP", OUTSIDE), "", Optional.empty());
     ServerStartParameters ours = env.aerospike().server(FIRST).orElseThrow().startParameters();
     ServerStartParameters order =
         new ServerStartParameters(
-            ServerConf.unchecked(new PodConf(pod, OUTSIDE, "elsewhere", "").filledIn(file)),
+            ServerConf.unchecked(outside.fillIn(file)),
             ours.hardwareId(),
             ours.build(),
             OUTSIDE,

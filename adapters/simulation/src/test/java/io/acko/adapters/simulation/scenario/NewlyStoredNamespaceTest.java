@@ -245,13 +245,7 @@ class NewlyStoredNamespaceTest {
   }
 
   private void begin(Edit edit) {
-    cluster
-        .env()
-        .kubernetes()
-        .setReachabilityCheck(
-            pod ->
-                !delayed.contains(pod.key().name())
-                    && cluster.env().aerospike().reachesCluster(pod));
+    cluster.env().kubernetes().setReachabilityCheck(pod -> !delayed.contains(pod.key().name()));
     JsonObject stored = cluster.spec().pvcs(true).size(size).namespaces(NAMESPACES).build();
     cluster.spec().override(with(stored, edit.test, edit.other));
     cluster.start();

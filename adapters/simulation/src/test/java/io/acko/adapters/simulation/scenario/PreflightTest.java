@@ -125,7 +125,10 @@ class PreflightTest {
     cluster.advance(SETTLE_TIME);
     assertThat(cluster.env().user().pods())
         .hasSameSizeAs(original)
-        .allSatisfy(pod -> assertThat(pod.pod().configFiles().toString()).doesNotContain("20000"));
+        .allSatisfy(
+            pod ->
+                assertThat(cluster.env().aerospike().conf(pod).orElseThrow())
+                    .doesNotContain("20000"));
   }
 
   @Test

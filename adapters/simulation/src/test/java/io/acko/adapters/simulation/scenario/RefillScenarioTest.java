@@ -14,7 +14,6 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.ProjectedFiles;
-import io.acko.adapters.simulation.kubernetes.RefillContainer;
 import io.acko.adapters.simulation.kubernetes.StoreChange;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.operator.CrashPlan;
@@ -100,7 +99,10 @@ class RefillScenarioTest {
     STARTED;
 
     boolean isReachedBy(StoredObject pod) {
-      boolean isNew = RefillContainer.of(pod).isPresent();
+      boolean isNew =
+          pod.spec()
+              .objects("initContainers")
+              .anyMatch(one -> one.has("name", ObjectNames.REFILL_CONTAINER));
       return switch (this) {
         case TERMINATING -> pod.terminating();
         case RECREATED -> isNew;

@@ -2,19 +2,19 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.adapters.simulation.aerospike.conf.PodConf;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.PodFiles;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.pod.InitialConf;
 import io.acko.domain.Doc;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.StartFailures;
+import io.acko.domain.pod.conf.OwnConf;
 import io.acko.domain.spec.ObjectNames;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -122,15 +122,16 @@ class StartScriptCasesTest {
             .overlaidBy(Doc.of("{enableDynamicConfigUpdate: %b}".formatted(dynamic)));
     cluster.spec().override(spec);
     cluster.start();
-    JsonObject copied = PodFiles.of(cluster.env().kubernetes().store(), pod());
+    OwnConf copied =
+        new InitialConf(cluster.env().kubernetes().store(), pod()).ofNewPod().orElseThrow();
     // The other pods do not return from a restart, so the operator never restarts this one.
     cluster.env().kubernetes().setReachabilityCheck(pod -> pod.isPreflightPod());
     cluster.edit(it -> it.override(edited(spec, section, Doc.of("{" + edit + "}"))));
     cluster.advance(Duration.ofMinutes(2)).stopOperator();
 
     String inModel = cluster.env().aerospike().conf(pod()).orElseThrow();
-    write("/etc/aerospike/aerospike.conf", initialFile(copied));
-    write("/etc/aerospike/aerospike.conf.hash", ConfigHash.in(copied) + "\n");
+    write("/etc/aerospike/aerospike.conf", moved(copied.text()));
+    write("/etc/aerospike/aerospike.conf.hash", copied.hash() + "\n");
     write(
         ObjectNames.MIGRATION_HOLD_DIRECTORY + "/applied-settings",
         pod().annotation(ObjectNames.APPLIED_SETTINGS).orElse(""));
@@ -156,13 +157,6 @@ class StartScriptCasesTest {
                   "namespaces",
                   JsonArray.of(namespace.overlaidBy(JsonObject.of("storage-engine", edit))));
         });
-  }
-
-  /** Returns the file as the init container has written it. */
-  private String initialFile(JsonObject copied) {
-    return moved(
-        new PodConf(POD, pod().pod().address(), pod().pod().node(), "")
-            .filledIn(copied.text("aerospike.conf").orElseThrow()));
   }
 
   /**

@@ -36,6 +36,7 @@ final class SimulatedClusters {
 
   SimulatedClusters() {
     kubernetes.setStartupCheck(aerospike::startupFailure);
+    aerospike.runIn(kubernetes);
     operator.start();
   }
 

@@ -16,8 +16,6 @@ import java.util.stream.Stream;
 /** Reads the ConfigMap files that a pod mounts. */
 final class MountedConf {
 
-  static final String FILE = "aerospike.conf";
-
   private final KubernetesClient client;
 
   MountedConf(KubernetesClient client) {

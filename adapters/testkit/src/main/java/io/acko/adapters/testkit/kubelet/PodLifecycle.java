@@ -1,14 +1,15 @@
 package io.acko.adapters.testkit.kubelet;
 
 import io.acko.adapters.simulation.aerospike.conf.HostEnvironment;
-import io.acko.adapters.simulation.aerospike.conf.PodConf;
 import io.acko.adapters.simulation.aerospike.conf.ServerConf;
 import io.acko.adapters.simulation.aerospike.conf.StartupError;
-import io.acko.adapters.simulation.kubernetes.PodFiles;
 import io.acko.adapters.testkit.aerospike.ServerLaunchSettings;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.ServerProbes;
-import io.acko.domain.observation.ConfigHash;
+import io.acko.domain.pod.conf.AccessAddresses;
+import io.acko.domain.pod.conf.OwnConf;
+import io.acko.domain.pod.conf.PodEnvironment;
+import io.acko.domain.pod.conf.SourceConf;
 import io.acko.domain.pod.start.ClusterSettings;
 import io.acko.domain.pod.start.StartSettings;
 import io.acko.domain.spec.ObjectNames;
@@ -37,8 +38,8 @@ final class PodLifecycle {
   private ContainerPhase stage = INITIALIZING;
   private Optional<ContainerPhase.End> lastEnd = Optional.empty();
 
-  /** The configuration files that the init container has copied, by name. */
-  private JsonObject copied = JsonObject.EMPTY;
+  /** The configuration that the init container has written. */
+  private Optional<OwnConf> copied = Optional.empty();
 
   private int restarts;
   private boolean powerLost;
@@ -146,7 +147,7 @@ final class PodLifecycle {
         nodeAddress,
         Times.text(createdAt),
         prepared,
-        ConfigHash.in(copied));
+        copied.map(OwnConf::hash).orElse(""));
   }
 
   Optional<ServerProcess> process() {
@@ -169,24 +170,19 @@ final class PodLifecycle {
       stage = new ContainerPhase.Running(now);
       return;
     }
-    Optional<JsonObject> files =
-        copied.isEmpty()
-            ? conf.files(pod)
-                .map(JsonObject::ofTexts)
-                .map(data -> PodFiles.copiedBy(pod.getMetadata().getName(), data))
-            : Optional.of(copied);
-    if (files.isEmpty()) {
+    Optional<JsonObject> files = conf.files(pod).map(JsonObject::ofTexts);
+    if (copied.isEmpty() && files.isEmpty()) {
       stage = new ContainerPhase.Creating("ContainerCreating", "no ConfigMap can be mounted");
       return;
     }
-    Optional<String> file = files.get().text(MountedConf.FILE);
-    if (file.filter(placeholders(pod)::isWaiting).isPresent()) {
+    JsonObject configMap = files.orElse(JsonObject.EMPTY);
+    Optional<OwnConf> file = copied.or(() -> ownConf(pod, configMap));
+    if (file.flatMap(OwnConf::missingAddress).isPresent()) {
       stage = INITIALIZING;
       return;
     }
     // The init container runs once, so a restarted server reads the same file.
-    copied = pod.getSpec().getInitContainers().isEmpty() ? JsonObject.EMPTY : files.get();
-    JsonObject configMap = conf.files(pod).map(JsonObject::ofTexts).orElse(JsonObject.EMPTY);
+    copied = file.filter(_ -> !pod.getSpec().getInitContainers().isEmpty());
     String appliedSettings =
         Objects.requireNonNullElse(pod.getMetadata().getAnnotations(), Map.<String, String>of())
             .getOrDefault(ObjectNames.APPLIED_SETTINGS, "");
@@ -195,9 +191,8 @@ final class PodLifecycle {
             configMap::text,
             new ClusterSettings.Pod(pod.getMetadata().getName(), /* isUnfilled= */ false, ""),
             appliedSettings,
-            ConfigHash.in(copied));
-    startServer(
-        pod, server.get(), file.map(placeholders(pod)::filledIn).map(settings::applyTo), now);
+            copied.map(OwnConf::hash).orElse(""));
+    startServer(pod, server.get(), file.map(OwnConf::text).map(settings::applyTo), now);
   }
 
   /** Initializes the volumes once per pod, like the real script. */
@@ -209,8 +204,13 @@ final class PodLifecycle {
     stage = INITIALIZING;
   }
 
-  private PodConf placeholders(Pod pod) {
-    return new PodConf(pod.getMetadata().getName(), address, nodeAddress, mountedAnnotation(pod));
+  private Optional<OwnConf> ownConf(Pod pod, JsonObject files) {
+    String name = pod.getMetadata().getName();
+    Map<String, String> variables =
+        Map.of("POD_NAME", name, "POD_IP", address, "NODE_IP", nodeAddress);
+    return SourceConf.of(name, files::text)
+        .map(source -> OwnConf.of(source, PodEnvironment.of(variables, "", Optional.empty())))
+        .map(own -> own.with(AccessAddresses.parse(mountedAnnotation(pod))));
   }
 
   /**

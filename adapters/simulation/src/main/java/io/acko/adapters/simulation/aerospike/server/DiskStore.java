@@ -168,6 +168,21 @@ final class DiskStore {
     return erase(storage -> storage.paths().contains(new VolumePath(volume, path)));
   }
 
+  /** Returns the IDs of all files on a volume. An {@code smd} directory counts as one file. */
+  List<String> filesOn(String volume) {
+    Stream<String> directories =
+        metadata.keySet().stream()
+            .filter(path -> path.isOn(volume))
+            .map(path -> VolumeFiles.id(path.volume(), path.path()));
+    return Stream.concat(files.idsOn(volume), directories).toList();
+  }
+
+  /** Removes one of {@link #filesOn}, and returns whether it was a data file. */
+  boolean removeFile(String id) {
+    metadata.remove(new VolumePath(VolumeFiles.volumeOf(id), VolumeFiles.pathOf(id)));
+    return files.remove(id);
+  }
+
   /** Erases an entire volume, including its system metadata. Returns the erased namespace data. */
   List<NodeNamespace> wipe(String volume) {
     created.removeIf(path -> path.isOn(volume));

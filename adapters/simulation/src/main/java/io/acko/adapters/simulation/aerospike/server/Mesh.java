@@ -130,6 +130,18 @@ public final class Mesh {
     loseRecords(volume, path);
   }
 
+  /** Returns the {@link VolumeFiles#id} of each file on a volume. */
+  public List<String> filesOn(String volume) {
+    return diskStore.filesOn(volume);
+  }
+
+  /** Removes a file by its {@link VolumeFiles#id}, with the records or metadata that it holds. */
+  public void removeFile(String id) {
+    if (diskStore.removeFile(id)) {
+      loseRecords(VolumeFiles.volumeOf(id), VolumeFiles.pathOf(id));
+    }
+  }
+
   /** Returns what pods can read and write on the volumes. */
   public VolumeFiles files() {
     return diskStore.files();

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What pods can read on all volumes: their text files, and the images of the servers' storage. */
 public final class VolumeFiles {
@@ -17,6 +18,26 @@ public final class VolumeFiles {
 
   static String id(String volume, String path) {
     return volume + "/:" + path;
+  }
+
+  public static String volumeOf(String id) {
+    return id.substring(0, id.indexOf("/:"));
+  }
+
+  public static String pathOf(String id) {
+    return id.substring(id.indexOf("/:") + 2);
+  }
+
+  /** Returns the IDs of the texts and images on a volume. */
+  Stream<String> idsOn(String volume) {
+    return Stream.of(texts, images)
+        .flatMap(files -> files.subMap(volume + "/", volume + "0").keySet().stream());
+  }
+
+  /** Removes a text or an image, and returns whether it was an image. */
+  boolean remove(String id) {
+    texts.remove(id);
+    return images.remove(id) != null;
   }
 
   /** Returns the text files by {@link #id}. The map can be changed. */

@@ -52,8 +52,7 @@ public final class PlanSimulation {
     kubernetes.setNodeCount(Script.MAX_NODES);
     aerospike = new SimulatedAerospike(engine, kubernetes.store());
     kubernetes.setStartupCheck(aerospike::startupFailure);
-    aerospike.lockDataFiles(kubernetes);
-    kubernetes.setInfoAccess(aerospike::infoAt);
+    aerospike.runIn(kubernetes);
     recorder = new EventLogRecorder(engine, kubernetes.store(), cluster);
     kubernetes.store().listen(recorder);
     approvals = new DataLossApprovals(engine, kubernetes.store(), cluster);

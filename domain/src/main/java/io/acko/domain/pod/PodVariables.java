@@ -1,0 +1,9 @@
+package io.acko.domain.pod;
+
+/** The names of environment variables that the pod template sets and the pod's rules read. */
+public final class PodVariables {
+  /** The number of the admin port, if the pod is to have one. */
+  public static final String ADMIN_PORT = "ACKO_ADMIN_PORT";
+
+  private PodVariables() {}
+}

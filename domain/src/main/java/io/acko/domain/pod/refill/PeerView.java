@@ -1,0 +1,39 @@
+package io.acko.domain.pod.refill;
+
+import io.acko.domain.aerospike.info.HostAndPort;
+import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.pod.InfoReply;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What another Aerospike node reports about its cluster.
+ *
+ * @param stability its response to {@link RefillCommand.Authorization#stabilityQuery}
+ */
+public record PeerView(int clusterSize, String clusterKey, String stability) {
+  /** The longest time for the connection to one peer and both of its responses. */
+  public static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private static final Pattern ADDRESS = Pattern.compile("(.+):([0-9]{1,5})");
+
+  /** Returns the address in {@code HOST:PORT}. A peer without a valid address counts as silent. */
+  public static Optional<HostAndPort> address(String peer) {
+    Matcher parts = ADDRESS.matcher(peer);
+    return parts.matches()
+        ? Optional.of(new HostAndPort(parts.group(1), Integer.parseInt(parts.group(2))))
+        : Optional.empty();
+  }
+
+  /** Returns the view, or empty if a response is missing or incomplete. */
+  public static Optional<PeerView> of(InfoReply statistics, InfoReply stability) {
+    Optional<InfoFields> fields = statistics.fields();
+    Optional<Integer> size = fields.flatMap(all -> all.number("cluster_size").known());
+    Optional<String> key = fields.flatMap(all -> all.hex("cluster_key").known());
+    return size.isPresent() && key.isPresent()
+        ? stability.text().map(response -> new PeerView(size.get(), key.get(), response))
+        : Optional.empty();
+  }
+}
