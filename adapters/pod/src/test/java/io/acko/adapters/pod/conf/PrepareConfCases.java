@@ -1,73 +1,105 @@
-package io.acko.domain.manifest;
+package io.acko.adapters.pod.conf;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.acko.domain.aerospike.config.AerospikeNodeId;
 import io.acko.domain.aerospike.config.LuaSandbox;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.pod.InitResult;
+import io.acko.domain.pod.PodVariables;
 import io.acko.domain.state.storage.EarlierConfigurations;
 import io.acko.domain.state.storage.EarlierConfigurations.Entry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the script in a shell with temporary directories. */
-class InitContainerScriptTest {
-  private static final Path SHELL = Path.of("/bin/bash");
+/** The init container that writes {@code aerospike.conf}. */
+@EnabledOnOs(OS.LINUX)
+@Timeout(60)
+abstract class PrepareConfCases {
   private static final String REQUEST = "0123456789abcdef";
   private static final String SEAL = ConfigHash.seal(REQUEST, "as made\n");
 
   @TempDir Path directory;
 
-  /** The command that the script runs where it would sleep. */
-  private String sleep = "sleep 0.1";
+  /** What changes in the pod's files while the container pauses. */
+  interface Change {
+    void apply() throws IOException;
+  }
 
+  /** How the container has ended, or that it has begun a pause. */
+  record Ended(Optional<InitResult> result, String log) {}
+
+  private Optional<Change> duringPause = Optional.empty();
+
+  /**
+   * Runs the container on the files below {@link #directory}. The timeout for the operator has
+   * passed, and the variable BUILD is the server's version.
+   *
+   * @param duringPause if it is empty, the run ends at the first pause
+   */
+  abstract Ended run(Map<String, String> environment, Optional<Change> duringPause)
+      throws IOException, InterruptedException;
+
+  @BeforeEach
+  void createDirectories() throws IOException {
+    for (String name : List.of("configmap", "etc/aerospike", "dev", "advertised")) {
+      Files.createDirectories(directory.resolve(name));
+    }
+  }
+
+  private Path entry(String key) {
+    return directory.resolve("configmap").resolve(key);
+  }
+
+  /** Returns the written file, or else the log. */
   private String filledIn(String text, Map<String, String> environment)
       throws IOException, InterruptedException {
-    assumeTrue(Files.isExecutable(SHELL), "no bash here");
-    Path script = directory.resolve("init.sh");
-    Files.writeString(
-        script,
-        InitContainerScript.TEXT
-            .replace("/configmap/", directory + "/in-")
-            .replace("/dev/termination-log", directory + "/termination-log")
-            .replace("/proc/sys/kernel/random/", directory + "/")
-            .replace("operator_timeout=20", "operator_timeout=0")
-            .replace("sleep 2", Files.exists(directory.resolve("boot_id")) ? "exit 0" : sleep)
-            .replace("/usr/bin/asd --version", "echo Aerospike Community Edition build $BUILD")
-            .replace("/etc/hosts", directory + "/hosts")
-            .replace("/etc/resolv.conf", directory + "/resolv.conf")
-            .replace("/advertised/", directory + "/")
-            .replace("/etc/aerospike/", directory + "/out-"));
-    Files.writeString(directory.resolve("in-aerospike.conf"), text);
-    Files.writeString(directory.resolve(ConfigHash.KEY), SEAL);
-    ProcessBuilder shell =
-        new ProcessBuilder(SHELL.toString(), script.toString()).redirectErrorStream(true);
-    shell
-        .environment()
-        .keySet()
-        .removeIf(name -> name.startsWith("POD_") || name.startsWith("NODE_"));
-    shell.environment().putAll(environment);
-    Process process = shell.start();
-    String output = new String(process.getInputStream().readAllBytes());
-    assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();
-    assertThat(process.exitValue()).as(output).isZero();
-    Path written = directory.resolve("out-aerospike.conf");
-    return Files.exists(written) ? Files.readString(written) : output;
+    Files.writeString(entry("aerospike.conf"), text);
+    Files.writeString(entry(ConfigHash.KEY), SEAL);
+    Path written = directory.resolve("etc/aerospike/aerospike.conf");
+    Files.deleteIfExists(written);
+    Ended ended = run(environment, duringPause);
+    assertThat(ended.result())
+        .as(ended.log())
+        .isEqualTo(Optional.of(InitResult.SUCCEEDED).filter(_ -> Files.exists(written)));
+    return Files.exists(written) ? Files.readString(written) : ended.log();
+  }
+
+  @Test
+  void failsWithoutAConfiguration() throws IOException, InterruptedException {
+    Ended ended = run(Map.of(), Optional.empty());
+
+    assertThat(ended.result()).contains(InitResult.FAILED);
+    assertThat(ended.log()).contains("aerospike.conf is missing");
+  }
+
+  @Test
+  void failsIfThePodCannotReceiveItsAccessAddresses() throws IOException, InterruptedException {
+    Files.writeString(entry("aerospike.conf"), "MY_ACCESS_PORT");
+    Files.delete(directory.resolve("advertised"));
+
+    Ended ended = run(Map.of(), Optional.empty());
+
+    assertThat(ended.result()).contains(InitResult.FAILED);
+    assertThat(ended.log()).contains("this pod predates its configuration");
   }
 
   @Test
@@ -100,9 +132,13 @@ class InitContainerScriptTest {
 
   @Test
   void waitsForAllAccessAddresses() throws IOException, InterruptedException {
-    Path addressFile = directory.resolve("addresses");
+    Path addressFile = directory.resolve("advertised/addresses");
     Files.writeString(addressFile, "MY_ACCESS_ADDRESS=203.0.113.7");
-    sleep = "echo -n ' MY_ALTERNATE_ACCESS_PORT=31234' >> " + addressFile;
+    duringPause =
+        Optional.of(
+            () ->
+                Files.writeString(
+                    addressFile, "MY_ACCESS_ADDRESS=203.0.113.7 MY_ALTERNATE_ACCESS_PORT=31234"));
 
     assertThat(filledIn("a MY_ACCESS_ADDRESS\nb MY_ALTERNATE_ACCESS_PORT\n", Map.of()))
         .isEqualTo("a 203.0.113.7\nb 31234\n");
@@ -111,12 +147,12 @@ class InitContainerScriptTest {
   @Test
   void annotationSetsNothingButAddresses() throws IOException, InterruptedException {
     Files.writeString(
-        directory.resolve("addresses"),
+        directory.resolve("advertised/addresses"),
         "2=1 r.*r=x MY_ACCESS_ADDRESS=} MY_ACCESS_ADDRESS= MY_ACCESS_ADDRESS=db.example");
 
     assertThat(filledIn("replication-factor 2\na MY_ACCESS_ADDRESS\n", Map.of()))
         .isEqualTo("replication-factor 2\na db.example\n");
-    assertThat(directory.resolve("termination-log")).content().containsOnlyOnce("=");
+    assertThat(directory.resolve("dev/termination-log")).content().containsOnlyOnce("=");
   }
 
   @Test
@@ -136,7 +172,7 @@ class InitContainerScriptTest {
   void usesRecordedAddressOfItsOwnNodeWithoutOperator(String node, String address)
       throws IOException, InterruptedException {
     assertThat(withRecordedAddresses("demo-0-1", node)).isEqualTo(address + " 31001\n");
-    assertThat(directory.resolve("termination-log"))
+    assertThat(directory.resolve("dev/termination-log"))
         .content()
         .endsWith(" MY_ACCESS_PORT=31001 MY_ACCESS_ADDRESS=" + address);
   }
@@ -150,20 +186,20 @@ class InitContainerScriptTest {
 
   @Test
   void prefersAnnotationToRecordedAddresses() throws IOException, InterruptedException {
-    Files.writeString(directory.resolve("addresses"), "MY_ACCESS_ADDRESS=new MY_ACCESS_PORT=1");
+    Files.writeString(
+        directory.resolve("advertised/addresses"), "MY_ACCESS_ADDRESS=new MY_ACCESS_PORT=1");
 
     assertThat(withRecordedAddresses("demo-0-1", "n1")).isEqualTo("new 1\n");
   }
 
-  /** With a boot ID, the script under test exits where it would wait. */
   private String withRecordedAddresses(String pod, String node)
       throws IOException, InterruptedException {
     Files.writeString(directory.resolve("boot_id"), "b1\n");
     Files.writeString(
-        directory.resolve(StartupFiles.POD_ADDRESSES),
+        entry(StartupFiles.POD_ADDRESSES),
         "demo-0-1 MY_ACCESS_PORT=31001\ndemo-0-10 MY_ACCESS_PORT=31010\n");
     Files.writeString(
-        directory.resolve(StartupFiles.NODE_ADDRESSES),
+        entry(StartupFiles.NODE_ADDRESSES),
         """
         # ACCESS:HOST_EXTERNAL
         n1 b1 MY_ACCESS_ADDRESS=203.0.113.1
@@ -188,10 +224,13 @@ class InitContainerScriptTest {
       throws IOException, InterruptedException {
     filledIn(line + "\n", Map.of());
 
-    String output = Files.readString(directory.resolve("termination-log"));
+    String output = Files.readString(directory.resolve("dev/termination-log"));
     JsonObject data =
         JsonObject.ofTexts(Map.of("aerospike.conf", line + "\n", ConfigHash.KEY, SEAL));
     assertThat(output).isEqualTo(ConfigHash.in(data));
+    assertThat(directory.resolve("etc/aerospike/aerospike.conf.hash"))
+        .content()
+        .isEqualTo(output + "\n");
     assertThat(output.equals(REQUEST)).isEqualTo(ofTheDesiredSpec);
   }
 
@@ -210,11 +249,9 @@ class InitContainerScriptTest {
   })
   void startsOnlyWithConfigurationForItsKubernetesNamespace(
       String hosts, String resolver, boolean starts) throws IOException, InterruptedException {
-    // With this file, the script ends instead of waiting.
-    Files.writeString(directory.resolve("boot_id"), "1");
-    Files.writeString(directory.resolve("in-" + StartupFiles.KUBERNETES_NAMESPACE), "shop");
-    Files.writeString(directory.resolve("hosts"), "127.0.0.1\tlocalhost\n" + hosts + "\n");
-    Files.writeString(directory.resolve("resolv.conf"), "nameserver 10.96.0.10\n" + resolver);
+    Files.writeString(entry(StartupFiles.KUBERNETES_NAMESPACE), "shop");
+    Files.writeString(directory.resolve("etc/hosts"), "127.0.0.1\tlocalhost\n" + hosts + "\n");
+    Files.writeString(directory.resolve("etc/resolv.conf"), "nameserver 10.96.0.10\n" + resolver);
 
     assertThat(filledIn("started", Map.of("POD_NAME", "demo-0-1", "POD_IP", "10.0.0.7")))
         .contains(starts ? "started" : "was written for the Kubernetes namespace shop");
@@ -222,14 +259,18 @@ class InitContainerScriptTest {
 
   @Test
   void copiedPodUsesTheFilesThatTheOperatorRewrites() throws IOException, InterruptedException {
-    Path namespace = directory.resolve("in-" + StartupFiles.KUBERNETES_NAMESPACE);
-    Path members = directory.resolve("in-" + StartupFiles.MEMBERS);
+    Path namespace = entry(StartupFiles.KUBERNETES_NAMESPACE);
+    Path members = entry(StartupFiles.MEMBERS);
     Files.writeString(namespace, "shop");
     Files.writeString(members, "127.0.0.1/1\n");
-    Files.writeString(directory.resolve("resolv.conf"), "search copy.svc.cluster.local\n");
-    sleep =
-        "printf copy > %s; rm %s; echo own > %s"
-            .formatted(namespace, members, directory.resolve("in-aerospike.conf"));
+    Files.writeString(directory.resolve("etc/resolv.conf"), "search copy.svc.cluster.local\n");
+    duringPause =
+        Optional.of(
+            () -> {
+              Files.writeString(namespace, "copy");
+              Files.delete(members);
+              Files.writeString(entry("aerospike.conf"), "own\n");
+            });
 
     assertThat(filledIn("original", Map.of("POD_NAME", "demo-0-1"))).isEqualTo("own\n");
   }
@@ -245,20 +286,18 @@ class InitContainerScriptTest {
                     "demo-0-0", new Entry("5eed", "earlier MY_POD_NAME\n", /* isKept= */ true),
                     "demo-0-1", new Entry("5eed", "earlier MY_POD_NAME\n", /* isKept= */ false))));
     for (Map.Entry<String, String> file : earlier.data().texts().entrySet()) {
-      Files.writeString(directory.resolve(file.getKey()), file.getValue());
+      Files.writeString(entry(file.getKey()), file.getValue());
     }
 
     assertThat(filledIn("as made\n", Map.of("POD_NAME", pod)))
         .isEqualTo(isKept ? "earlier demo-0-0\n" : "as made\n");
-    assertThat(directory.resolve("termination-log")).hasContent(isKept ? "5eed" : REQUEST);
+    assertThat(directory.resolve("dev/termination-log")).hasContent(isKept ? "5eed" : REQUEST);
   }
 
   @Test
   void newPodWaitsUntilItReachesARunningMember() throws IOException, InterruptedException {
     Map<String, String> pod = Map.of("POD_NAME", "demo-0-3");
-    Path members = directory.resolve("in-" + StartupFiles.MEMBERS);
-    // With this file, the script ends instead of waiting.
-    Files.writeString(directory.resolve("boot_id"), "1");
+    Path members = entry(StartupFiles.MEMBERS);
     String closed = "127.0.0.1/1\n";
 
     Files.writeString(members, closed);
@@ -267,64 +306,15 @@ class InitContainerScriptTest {
     Files.writeString(members, closed + "demo-0-3.demo.data.svc/3002\n");
     assertThat(filledIn("member", pod)).isEqualTo("member\n");
 
-    try (ServerSocket heartbeat = new ServerSocket(0)) {
+    try (ServerSocket heartbeat = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       Files.writeString(members, closed + "127.0.0.1/" + heartbeat.getLocalPort() + "\n");
       assertThat(filledIn("reached", pod)).isEqualTo("reached\n");
 
-      Files.writeString(directory.resolve("in-" + StartupFiles.REQUIRED_MEMBERS), "2");
-      Files.delete(directory.resolve("out-aerospike.conf"));
+      Files.writeString(entry(StartupFiles.REQUIRED_MEMBERS), "2");
       assertThat(filledIn("too few", pod)).contains("1 of 2 required members answer");
 
       Files.writeString(members, ("127.0.0.1/" + heartbeat.getLocalPort() + "\n").repeat(2));
       assertThat(filledIn("enough", pod)).isEqualTo("enough\n");
-    }
-  }
-
-  /** The pod is named 127, so its own name is a loopback address or a name that is malformed. */
-  @ParameterizedTest(name = "{0}")
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          # case                     | own name  | peers          | entry              | obstacle
-          a peer runs                | 127..none | absent running |                    |
-          all peers are down         | 127.0.0.1 | absent stopped |                    |
-          only pod                   | 127..none | ''             |                    |
-          no DNS                     | 127..none | absent absent  |                    | DNS does not resolve 127..none
-          no DNS, but a minimum      | 127..none | absent absent  | min-cluster-size=1 |
-          no DNS, a calculated 1     | 127..none | absent         | min-cluster-size=1 required-members=1 | DNS does not resolve
-          no DNS, a calculated 2     | 127..none | absent absent  | min-cluster-size=2 required-members=2 |
-          no DNS, and a lost peer    | 127..none | absent         | lost-pods=demo-0-2 | DNS does not resolve
-          a peer may run             | 127.0.0.1 | stopped silent | lost-pods=demo-0-2 | refuse connections: localhost;
-          that peer's machine failed | 127.0.0.1 | stopped silent | lost-pods=localhost |
-          """)
-  void serverStartsOnlyIfItReachesAPeerOrNoneRuns(
-      String name, String self, String peers, String entries, String obstacle)
-      throws IOException, InterruptedException {
-    // With this file, the script ends instead of waiting.
-    Files.writeString(directory.resolve("boot_id"), "1");
-    for (String entry : entries == null ? new String[0] : entries.split(" ", -1)) {
-      String[] parts = entry.split("=", 2);
-      Files.writeString(directory.resolve("in-" + parts[0]), parts[1] + "\n");
-    }
-    InetAddress loopback = InetAddress.getLoopbackAddress();
-    // Linux drops the connections that exceed the backlog by more than one.
-    try (ServerSocket running = new ServerSocket(0, 50, loopback);
-        ServerSocket silent = new ServerSocket(0, 1, loopback);
-        var _ = new Socket(loopback, silent.getLocalPort());
-        var _ = new Socket(loopback, silent.getLocalPort())) {
-      String seed = "\t\tmesh-seed-address-port ";
-      String conf =
-          (seed + self + " 1\n")
-              + peers
-                  .replace(" ", "")
-                  .replace("absent", seed + "demo-0-2..none 1\n")
-                  .replace("stopped", seed + "localhost 1\n")
-                  .replace("running", seed + "localhost " + running.getLocalPort() + "\n")
-                  .replace("silent", seed + "localhost " + silent.getLocalPort() + "\n");
-
-      assertThat(filledIn(conf, Map.of("POD_NAME", "127")))
-          .contains(obstacle == null ? conf : obstacle);
     }
   }
 
@@ -333,7 +323,7 @@ class InitContainerScriptTest {
   void addsAdminPortOnceIfTheServerKnowsIt(String build, boolean added)
       throws IOException, InterruptedException {
     Map<String, String> pod =
-        Map.of(AdminPort.VARIABLE, "3008", "POD_IP", "10.0.0.7", "BUILD", build);
+        Map.of(PodVariables.ADMIN_PORT, "3008", "POD_IP", "10.0.0.7", "BUILD", build);
     String plain = "namespace network {\n}\nnetwork {\n}\n";
     String withAdmin =
         "namespace network {\n}\nnetwork {\n\tadmin {\n\t\taddress 10.0.0.7\n\t\tport 3008\n\t}\n}\n";

@@ -1,10 +1,14 @@
-package io.acko.domain.manifest;
+package io.acko.adapters.pod.refill;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.acko.domain.aerospike.conffile.ConfParser;
+import io.acko.domain.manifest.DataFiles;
+import io.acko.domain.manifest.InitScripts;
+import io.acko.domain.manifest.LockHolder;
+import io.acko.domain.manifest.ScriptedNode;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.pod.refill.RefillWait;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,32 +16,52 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the script in a shell against two scripted nodes, with a file in place of a device. */
-class RefillScriptTest {
-  private static final Path SHELL = Path.of("/bin/bash");
-  private static final int WAITS = 75;
+/** A refill beside two scripted nodes, with a file in place of a device. */
+@EnabledOnOs(OS.LINUX)
+@Timeout(60)
+abstract class RefillCases {
+  private static final String CONF =
+      """
+      namespace test {
+        storage-engine device {
+          file test.dat shadow.dat
+          file new.dat
+          device test.raw
+        }
+      }
+      namespace other {
+        storage-engine memory {
+          file other.dat
+        }
+      }
+      """;
+
+  /** The arguments of the container. The paths are relative to {@link #directory}. */
+  static final List<String> PLACES = InitScripts.refillArguments(CONF, List.of("test", "other"));
+
   private static final int DEVICE_SIZE = 12 * 1024 * 1024;
 
   @TempDir Path directory;
   private final List<Node> nodes = new ArrayList<>();
-  private UnaryOperator<String> edit = UnaryOperator.identity();
 
-  /** Responds to the info commands of the script. */
+  /** Responds to the info commands of the pod. */
   private static final class Node {
     private final ServerSocket socket = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"));
     private volatile int size = 2;
@@ -54,14 +78,10 @@ class RefillScriptTest {
           DataInputStream in = new DataInputStream(client.getInputStream());
           while (true) {
             String request = new String(in.readNBytes((int) in.readLong()), ISO_8859_1).strip();
-            client
-                .getOutputStream()
-                .write(
-                    ("\2\1\0\0\0\0\0\0" + request + "\t" + respond(request) + "\n")
-                        .getBytes(ISO_8859_1));
+            client.getOutputStream().write(ScriptedNode.message(request, respond(request)));
           }
         } catch (IOException closed) {
-          // The script has disconnected, or the test has ended.
+          // The pod has disconnected, or the test has ended.
         }
       }
     }
@@ -78,7 +98,6 @@ class RefillScriptTest {
 
   @BeforeEach
   void createFiles() throws IOException {
-    assumeTrue(Files.isExecutable(SHELL), "no bash here");
     nodes.addAll(List.of(new Node(), new Node()));
     Files.createDirectory(directory.resolve("etc"));
     for (String name : List.of("test.dat", "shadow.dat", "other.dat", "sindex.smd", "refill-due")) {
@@ -146,8 +165,7 @@ class RefillScriptTest {
   @Test
   void rerunIgnoresAnAuthorizationThatArrivedAfterTheStart() throws Exception {
     write("command", "");
-    edit = script -> script.replace("operator_timeout=300", "operator_timeout=0");
-    assertThat(run()).contains("no valid authorization");
+    assertThat(run(StartupFiles.REFILL_TIMEOUT)).contains("no valid authorization");
 
     authorize(false);
 
@@ -157,33 +175,9 @@ class RefillScriptTest {
 
   @Test
   void rerunCompletesAnInterruptedZeroingWithoutTheOtherNodes() throws Exception {
-    edit = script -> script.replace("say \"zeroing $end bytes of $1\"", "exit " + WAITS);
-    assertThat(run()).isEqualTo("waits");
+    killBeforeZeroing();
     assertThat(isDeviceZeroed()).isFalse();
-    edit = UnaryOperator.identity();
     stopNodes();
-
-    assertThat(run()).isEqualTo("emptied");
-    assertThat(isDeviceZeroed()).isTrue();
-  }
-
-  @Test
-  void podThatIsDeletedBeforeTheWipeKeepsItsRecords() throws Exception {
-    // Like process 1 of a container, this shell survives a signal that the script does not handle.
-    edit =
-        script ->
-            "trap : TERM\n"
-                + script
-                    .replace("exit 143", "exit " + WAITS)
-                    .replace("words=()", "words=(); kill $BASHPID");
-
-    assertThat(run()).isEqualTo("waits");
-    assertKept();
-  }
-
-  @Test
-  void podThatIsDeletedDuringTheWipeCompletesIt() throws Exception {
-    edit = script -> script.replace("say \"zeroing $end bytes of $1\"", "kill $BASHPID");
 
     assertThat(run()).isEqualTo("emptied");
     assertThat(isDeviceZeroed()).isTrue();
@@ -220,8 +214,7 @@ class RefillScriptTest {
     nodes.getLast().socket.close();
     assertThat(run()).isEqualTo("waits");
 
-    edit = script -> script.replace("peer_timeout=30", "peer_timeout=0");
-    assertThat(run()).contains("did not respond");
+    assertThat(run(RefillWait.PEER_TIMEOUT)).contains("did not respond");
     assertKept();
   }
 
@@ -244,16 +237,11 @@ class RefillScriptTest {
     assertKept();
   }
 
-  @Test
-  void containsNothingThatTheKubeletExpands() {
-    assertThat(RefillScript.TEXT).doesNotContain("$$").doesNotContainPattern("\\$\\(\\w+\\)");
-  }
-
-  private void assertKept() {
+  void assertKept() {
     assertThat(directory.resolve("test.dat")).hasContent("records");
   }
 
-  private boolean isDeviceZeroed() throws IOException {
+  boolean isDeviceZeroed() throws IOException {
     return Arrays.equals(Files.readAllBytes(directory.resolve("test.raw")), new byte[DEVICE_SIZE]);
   }
 
@@ -272,41 +260,26 @@ class RefillScriptTest {
     Files.writeString(directory.resolve(name), text);
   }
 
-  /** Returns the termination message, or "waits" if the script would poll again. */
-  private String run() throws IOException, InterruptedException {
-    String conf =
-        """
-        namespace test {
-          storage-engine device {
-            file test.dat shadow.dat
-            file new.dat
-            device test.raw
-          }
-        }
-        namespace other {
-          storage-engine memory {
-            file other.dat
-          }
-        }
-        """;
-    String[] command =
-        RefillScript.command(
-            ConfParser.parse(conf).known().orElseThrow(), List.of("test", "other"));
-    command[2] =
-        edit.apply(command[2])
-            .replace("/refill-command/", "")
-            .replace("/configmap/", "")
-            .replace("/etc/aerospike", "etc")
-            .replace("/dev/termination-log", "report")
-            .replace("[ -b \"$1\" ]", "[[ $1 == *.raw ]]")
-            .replace("blockdev --getsize64", "stat -c %s")
-            .replace("sleep \"$pause\"", "exit " + WAITS);
-    Process process =
-        new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true).start();
-    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-    assertThat(process.exitValue())
-        .as(new String(process.getInputStream().readAllBytes(), ISO_8859_1))
-        .isIn(0, WAITS);
-    return process.exitValue() == WAITS ? "waits" : Files.readString(directory.resolve("report"));
+  /** Lets the lock of a data file fail, because its lock file cannot be opened. */
+  void breakLock() throws IOException {
+    Files.createDirectory(directory.resolve("shadow.dat.acko-lock"));
   }
+
+  void useHeaderOfAnotherNamespace() throws IOException {
+    Files.write(directory.resolve("shadow.dat"), DataFiles.header("other", "A0"));
+  }
+
+  String run() throws Exception {
+    return run(Duration.ZERO);
+  }
+
+  /**
+   * Returns the termination message, or "waits" if the container would poll again.
+   *
+   * @param waited how long the container has run when it reads the command
+   */
+  abstract String run(Duration waited) throws Exception;
+
+  /** Runs the container, and kills it when it is about to write zeros. */
+  abstract void killBeforeZeroing() throws Exception;
 }

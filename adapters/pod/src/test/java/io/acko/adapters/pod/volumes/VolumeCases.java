@@ -1,43 +1,66 @@
-package io.acko.domain.manifest;
+package io.acko.adapters.pod.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.acko.domain.manifest.LockHolder;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the script in a shell with temporary directories, and files in place of devices. */
-class VolumeInitScriptTest {
-  private static final Path SHELL = Path.of("/bin/bash");
+/** The init containers for volumes, with files in place of devices. */
+@EnabledOnOs(OS.LINUX)
+@Timeout(60)
+abstract class VolumeCases {
   private static final int MEBIBYTE = 1024 * 1024;
 
-  private static final int WAITS = 75;
+  /** The code of a container that has begun a pause. */
+  static final int WAITS = 75;
 
   @TempDir Path directory;
-  private Map<String, String> environment = Map.of();
-  private String sleep = "sleep 0.1";
+  Map<String, String> environment = Map.of();
 
-  private record Ended(int code, String output) {}
+  record Ended(int code, String output) {}
+
+  /** Something that happens while a container runs. */
+  interface Change {
+    void apply() throws IOException;
+  }
+
+  /**
+   * Runs the container for "prepare" or "wait" up to its first pause. The timeout for the operator
+   * has passed.
+   */
+  abstract Ended run(String task) throws IOException, InterruptedException;
+
+  /** Runs a container that must pause once, and applies the change in that pause. */
+  abstract Ended run(String task, Change duringPause) throws IOException, InterruptedException;
+
+  /** Runs "prepare", and applies the change when the container removes its only directory. */
+  abstract Ended eraseWith(Change atDirectory) throws IOException, InterruptedException;
+
+  /** Lets every read of a "marker" or of a "device" fail from now on. */
+  abstract void breakReading(String what) throws IOException;
 
   @BeforeEach
   void createDirectories() throws IOException {
-    assumeTrue(Files.isExecutable(SHELL), "no bash here");
     for (String name : new String[] {"order", "etc", "volumes", "volumes/data"}) {
       Files.createDirectory(directory.resolve(name));
     }
@@ -84,7 +107,7 @@ class VolumeInitScriptTest {
           PodProblem.terminated(
               ObjectNames.VOLUMES_CONTAINER, "Error", ended.code(), ended.output());
       assertThat(problem.cause()).isEqualTo(Reason.DATA_FILE_IN_USE);
-      assertThat(problem.text()).contains(used.toString());
+      assertThat(problem.text()).contains("/volumes/data/" + name);
     }
     assertThat(run("prepare").code()).as("while that server restarts").isNotZero();
     assertThat(used).hasContent("records");
@@ -99,18 +122,29 @@ class VolumeInitScriptTest {
   @Tag("full")
   void keepsTheFileOfAServerThatStartsDuringTheErasure() throws Exception {
     Path used = directory.resolve("volumes/data/test.dat");
-    replaceProgram(
-        "rmdir", "command rmdir \"$@\"; echo paused; read -r _ < " + directory + "/resume");
-    assertThat(new ProcessBuilder("mkfifo", directory + "/resume").start().waitFor()).isZero();
     Files.delete(directory.resolve("volumes/data/smd/inner"));
     order("prepare 1 data=deleteFiles");
-    Process process = startUntilItWaits("prepare");
+    List<LockHolder> servers = new ArrayList<>();
 
-    try (var _ = new LockHolder(used)) {
-      write("resume", "\n");
-      assertThat(process.waitFor()).isNotZero();
-    }
+    Ended ended = eraseWith(() -> servers.add(new LockHolder(used)));
+
+    servers.forEach(LockHolder::close);
+    assertThat(ended.code()).isOne();
     assertThat(used).hasContent("records");
+  }
+
+  @Test
+  void erasesWithoutAWorkingLock() throws Exception {
+    // The lock file cannot be opened.
+    Files.createSymbolicLink(
+        directory.resolve("volumes/data/test.dat.acko-lock"), directory.resolve("missing/lock"));
+    order("prepare 1 data=deleteFiles");
+
+    Ended ended = run("prepare");
+
+    assertThat(ended.code()).isZero();
+    assertThat(ended.output()).contains("continuing without a lock on");
+    assertThat(directory.resolve("volumes/data").toFile().list()).containsExactly("lost+found");
   }
 
   @Test
@@ -151,7 +185,7 @@ class VolumeInitScriptTest {
   void waitsOnUnknownCommand(String text) throws IOException, InterruptedException {
     order(text);
     for (String task : new String[] {"prepare", "wait"}) {
-      assertThat(runUntilItWaits(task)).isEqualTo(WAITS);
+      assertThat(run(task).code()).isEqualTo(WAITS);
     }
     assertThat(directory.resolve("volumes/data/test.dat")).hasContent("records");
   }
@@ -159,36 +193,16 @@ class VolumeInitScriptTest {
   @Test
   void waitTaskBlocksDuringPrepare() throws IOException, InterruptedException {
     order("prepare 1 data=deleteFiles");
-    Process gate = startUntilItWaits("wait");
 
-    order("start");
+    assertThat(run("wait", () -> order("start")).code()).isZero();
 
-    resume(gate);
-    assertThat(gate.exitValue()).isZero();
     assertThat(directory.resolve("volumes/data/test.dat")).hasContent("records");
   }
 
   @Test
   void readsLateCommand() throws IOException, InterruptedException {
-    Process process = startUntilItWaits("prepare");
+    assertThat(run("prepare", () -> order("prepare 1 data=deleteFiles")).code()).isZero();
 
-    order("prepare 1 data=deleteFiles");
-
-    resume(process);
-    assertThat(directory.resolve("volumes/data/test.dat")).doesNotExist();
-  }
-
-  /** Erasing can take hours, and an operator upgrade may replace the script meanwhile. */
-  @Test
-  @Tag("B049")
-  void survivesScriptUpdateWhileRunning() throws IOException, InterruptedException {
-    Process process = startUntilItWaits("prepare");
-    write("volumes.sh", "exit 9\n".repeat(2_000));
-
-    order("prepare 1 data=deleteFiles");
-
-    resume(process);
-    assertThat(process.exitValue()).isZero();
     assertThat(directory.resolve("volumes/data/test.dat")).doesNotExist();
   }
 
@@ -292,8 +306,8 @@ class VolumeInitScriptTest {
     usedByListedPod();
     write(file, text);
 
-    assertThat(runUntilItWaits("prepare")).isEqualTo(WAITS);
-    assertThat(runUntilItWaits("wait")).isEqualTo(WAITS);
+    assertThat(run("prepare").code()).isEqualTo(WAITS);
+    assertThat(run("wait").code()).isEqualTo(WAITS);
   }
 
   @Test
@@ -318,11 +332,11 @@ class VolumeInitScriptTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"cat", "od"})
-  void guardedCommandKeepsVolumeThatCannotBeRead(String reader)
+  @ValueSource(strings = {"marker", "device"})
+  void guardedCommandKeepsVolumeThatCannotBeRead(String what)
       throws IOException, InterruptedException {
     usedByListedPod();
-    replaceProgram(reader, "echo 'Input/output error' >&2; return 1");
+    breakReading(what);
     order("prepare 1 data=deleteFiles,unlessUsed raw=dd,unlessUsed");
 
     Ended ended = run("prepare");
@@ -331,16 +345,6 @@ class VolumeInitScriptTest {
     assertThat(firstOne("raw")).isZero();
     assertThat(ended.code()).isNotZero();
     assertThat(ended.output()).contains("cannot be read");
-  }
-
-  @Test
-  void warningOnStandardErrorDoesNotHideTheMarker() throws IOException, InterruptedException {
-    usedByListedPod();
-    replaceProgram("cat", "echo warning >&2; command cat \"$@\"");
-    order("prepare 1 data=deleteFiles,unlessUsed");
-
-    assertThat(run("prepare").code()).isZero();
-    assertThat(directory.resolve("volumes/data/test.dat")).hasContent("records");
   }
 
   @Test
@@ -355,7 +359,7 @@ class VolumeInitScriptTest {
   }
 
   /** Leaves a directory and a device as an earlier pod does, and no command. */
-  private void usedByListedPod() throws IOException, InterruptedException {
+  void usedByListedPod() throws IOException, InterruptedException {
     environment =
         Map.of("POD_NAME", "demo-0-1", "VOLUME_INIT_ID", "id", "VOLUME_NAMES", "data raw");
     write("initialized-pods", "demo-0-0\ndemo-0-1");
@@ -365,36 +369,11 @@ class VolumeInitScriptTest {
     order("");
   }
 
-  private void replaceProgram(String name, String commands) throws IOException {
-    write("functions", name + "() { " + commands + "; }");
-    environment = new HashMap<>(environment);
-    environment.put("BASH_ENV", directory + "/functions");
-  }
-
-  private int runUntilItWaits(String task) throws IOException, InterruptedException {
-    sleep = "exit " + WAITS;
-    return run(task).code();
-  }
-
-  /** Returns when the script has begun its first pause, which lasts until {@link #resume}. */
-  private Process startUntilItWaits(String task) throws IOException {
-    sleep = "echo paused; read -r _";
-    Process process = start(task);
-    assertThat(process.inputReader().lines().anyMatch("paused"::equals)).as("waits").isTrue();
-    return process;
-  }
-
-  private static void resume(Process process) throws IOException, InterruptedException {
-    process.getOutputStream().write('\n');
-    process.getOutputStream().flush();
-    assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
-  }
-
-  private void order(String text) throws IOException {
+  void order(String text) throws IOException {
     write("order/order", text);
   }
 
-  private void write(String name, String text) throws IOException {
+  void write(String name, String text) throws IOException {
     Files.writeString(directory.resolve(name), text);
   }
 
@@ -412,27 +391,5 @@ class VolumeInitScriptTest {
       i++;
     }
     return i;
-  }
-
-  private Ended run(String task) throws IOException, InterruptedException {
-    Process process = start(task);
-    assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
-    return new Ended(process.exitValue(), new String(process.getInputStream().readAllBytes()));
-  }
-
-  private Process start(String task) throws IOException {
-    Path script = directory.resolve("volumes.sh");
-    Files.writeString(
-        script,
-        VolumeInitScript.TEXT
-            .replace("/order/order", directory + "/order/order")
-            .replace("/etc/aerospike", directory + "/etc")
-            .replace("volumes=/volumes", "volumes=" + directory + "/volumes")
-            .replace("/configmap/", directory + "/")
-            .replace("operator_timeout=20", "operator_timeout=0")
-            .replace("sleep \"$pause\"", sleep));
-    ProcessBuilder shell = new ProcessBuilder(SHELL.toString(), script.toString(), task);
-    shell.environment().putAll(environment);
-    return shell.redirectErrorStream(true).start();
   }
 }
