@@ -1,11 +1,17 @@
-package io.acko.domain.manifest;
+package io.acko.adapters.pod.erasure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.ErasureScripts;
+import io.acko.domain.manifest.InitScripts;
+import io.acko.domain.manifest.MigrationAgent;
+import io.acko.domain.manifest.ScriptedNode;
+import io.acko.domain.manifest.StartScripts;
+import io.acko.domain.manifest.SurplusScript;
 import io.acko.domain.observation.RestartWitness;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.spec.ObjectNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,8 +43,8 @@ final class ScriptedPod implements AutoCloseable {
   /** The exit code of a script that would wait. */
   static final int WAITS = 75;
 
-  private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
-  private static final List<String> PEERS =
+  static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+  static final List<String> PEERS =
       List.of("demo-0-0.demo.default.svc", "demo-0-2.demo.default.svc");
 
   private final Path root;
@@ -78,6 +84,17 @@ final class ScriptedPod implements AutoCloseable {
     write("configmap/" + StartupFiles.REQUIRED_MEMBERS, "2");
     write("configmap/" + StartupFiles.MIN_CLUSTER_SIZE, "2");
     write("configmap/" + StartupFiles.SURPLUS_NAMESPACES, "test\n");
+  }
+
+  Path root() {
+    return root;
+  }
+
+  /** Returns the variables of the init container of the volumes. */
+  Map<String, String> volumeVariables() {
+    Path first = dataPaths.getFirst();
+    String names = VolumeImage.isDevice(first) ? "data/" + first.getFileName() : "data";
+    return Map.of("POD_NAME", NAME, "VOLUME_INIT_ID", VOLUME_INIT_ID, "VOLUME_NAMES", names);
   }
 
   Path volume() {
@@ -120,32 +137,36 @@ final class ScriptedPod implements AutoCloseable {
   /** Runs the init container of the volumes, and returns its exit code. */
   int prepareVolume(String order) throws IOException, InterruptedException {
     write("order", order);
-    return start(VolumeInitScript.TEXT, "volumes", "prepare").waitFor();
+    return start(InitScripts.VOLUMES, "volumes", "prepare").waitFor();
   }
 
-  /** Runs the init container of a refill that the operator has authorized. */
-  void refill() throws IOException, InterruptedException {
+  /** Writes the operator's authorization of a refill, and returns the container's arguments. */
+  List<String> authorizeRefill() throws IOException {
     int port = server().port();
     write(
         "command",
         "refill %s false test 127.0.0.2:%d 127.0.0.3:%d\n%s\n"
             .formatted(NEW_KEY, port, port, OLD_KEY));
-    List<String> command =
-        List.of(
-            RefillScript.command(
-                ConfParser.parse(configuration).known().orElseThrow(), List.of("test")));
-    int code = start(command.get(2), command.stream().skip(3).toArray(String[]::new)).waitFor();
+    return InitScripts.refillArguments(configuration, List.of("test"));
+  }
+
+  /** Runs the init container of a refill that the operator has authorized. */
+  void refill() throws IOException, InterruptedException {
+    String[] arguments =
+        Stream.concat(Stream.of(ObjectNames.REFILL_CONTAINER), authorizeRefill().stream())
+            .toArray(String[]::new);
+    int code = start(InitScripts.REFILL, arguments).waitFor();
     assertThat(code).as(read("log")).isZero();
   }
 
   /** Starts the server's container, with shell commands in place of the server. */
   Process startContainer(String server) throws IOException {
-    return start(ServerStartScript.COMMAND.get(2), "start", "bash", "-c", server);
+    return start(StartScripts.SERVER, "start", "bash", "-c", server);
   }
 
   /** Runs one task of {@link SurplusScript}. */
   void runTask(String task) throws IOException, InterruptedException {
-    start(SurplusScript.TEXT, task).waitFor();
+    start(ErasureScripts.SURPLUS, task).waitFor();
   }
 
   /** Returns the text of a file below the pod's root, or nothing if the file is missing. */
@@ -165,13 +186,9 @@ final class ScriptedPod implements AutoCloseable {
             .directory(root.toFile())
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(root.resolve("log").toFile()));
-    Path first = dataPaths.getFirst();
     Map<String, String> variables = builder.environment();
-    variables.put("POD_NAME", NAME);
-    variables.put("VOLUME_INIT_ID", VOLUME_INIT_ID);
-    variables.put(
-        "VOLUME_NAMES", VolumeImage.isDevice(first) ? "data/" + first.getFileName() : "data");
-    variables.put(SurplusScript.VARIABLE, local(SurplusScript.TEXT));
+    variables.putAll(volumeVariables());
+    variables.put(SurplusScript.VARIABLE, local(ErasureScripts.SURPLUS));
     variables.put(MigrationAgent.PORT_VARIABLE, String.valueOf(server().port()));
     processes.add(builder.start());
     return processes.getLast();
@@ -193,7 +210,7 @@ final class ScriptedPod implements AutoCloseable {
             .replace("/refill-command/", root + "/")
             .replace("volumes=/volumes", "volumes=" + root + "/volumes")
             .replace("/dev/termination-log", root + "/message")
-            .replace(MigrationAgent.DIRECTORY, root.toString())
+            .replace(ObjectNames.MIGRATION_HOLD_DIRECTORY, root.toString())
             .replaceAll("\\$?EPOCHSECONDS", String.valueOf(NOW.getEpochSecond()))
             .replace("operator_timeout=20", "operator_timeout=0")
             .replace("sleep \"$pause\"", "exit " + WAITS)

@@ -1,9 +1,10 @@
-package io.acko.domain.manifest;
+package io.acko.adapters.pod.erasure;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.manifest.DataFiles;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
-package io.acko.domain.manifest;
+package io.acko.adapters.pod.erasure;
 
-import static io.acko.domain.manifest.ScriptedPod.NEW_KEY;
-import static io.acko.domain.manifest.ScriptedPod.OLD_KEY;
+import static io.acko.adapters.pod.erasure.ScriptedPod.NEW_KEY;
+import static io.acko.adapters.pod.erasure.ScriptedPod.OLD_KEY;
 
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;

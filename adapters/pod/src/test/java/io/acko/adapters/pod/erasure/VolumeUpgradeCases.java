@@ -1,9 +1,8 @@
-package io.acko.domain.manifest;
+package io.acko.adapters.pod.erasure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.FrozenRelease;
-import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonParser;
 import io.acko.domain.json.JsonValue;
@@ -15,12 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,28 +30,26 @@ import org.junit.jupiter.params.provider.MethodSource;
  * concludes. That pod is a member of a cluster of three pods with two replicas, and the two other
  * servers have recovered without it.
  */
-@EnabledOnOs(OS.LINUX)
 @Tag("full")
-class VolumeUpgradeTest {
-  private static final String FILE = "volumes";
+abstract class VolumeUpgradeCases {
+  static final String FILE = "volumes";
   private static final Pattern MINIMUM = Pattern.compile("min-cluster-size (\\d)");
 
-  /** The exit code of the server's stand-in, which shows that the container has started it. */
-  private static final int SERVER_RAN = 5;
+  static final String NO_MEMBER = "no member";
+  static final String REQUIRED_MEMBERS = "the required members";
+  static final String ALL_MEMBERS = "all members";
 
-  @BeforeAll
-  @Timeout(600)
-  static void freeze(@TempDir Path directory) throws Exception {
-    if (FrozenRelease.toFreeze().isEmpty()) {
-      return;
-    }
-    List<JsonObject> states = new ArrayList<>();
-    for (VolumeState state : VolumeState.ALL) {
-      JsonObject recorded = play(state, directory);
-      states.add(recorded.with("conclusions", conclusions(recorded, directory)));
-    }
-    FrozenRelease.toFreeze().get().freeze(FILE, states);
-  }
+  /** What one run of the server's container has done. */
+  record ContainerRun(String waitedFor, boolean startedServer) {}
+
+  /** Runs the init container of the volumes without a command, and returns whether it ends. */
+  abstract boolean startsWithoutOperator(ScriptedPod pod) throws Exception;
+
+  /** Runs the server's container until it ends or has started its server. */
+  abstract ContainerRun runContainer(ScriptedPod pod) throws Exception;
+
+  /** Runs the init container of a refill that the operator has authorized. */
+  abstract void runRefill(ScriptedPod pod) throws Exception;
 
   static List<Named<JsonObject>> states() throws IOException {
     List<Named<JsonObject>> states = new ArrayList<>();
@@ -79,42 +73,12 @@ class VolumeUpgradeTest {
     assertThat(conclusions(state, directory)).isEqualTo(state.map("conclusions"));
   }
 
-  /** Lets the scripts of this build produce a state. */
-  private static JsonObject play(VolumeState state, Path directory) throws Exception {
-    Path root = Files.createTempDirectory(directory, "pod");
-    try (ScriptedPod pod = new ScriptedPod(root, state.configuration(), state.newVolume())) {
-      state.history().play(pod);
-      JsonObject volume = VolumeImage.read(pod.volume());
-      Path copy = Files.createTempDirectory(directory, "copy");
-      VolumeImage.restore(volume, copy);
-      List<JsonValue> locked = new ArrayList<>();
-      for (String name : volume.entries().keySet()) {
-        Path file = pod.volume().resolve(name);
-        assertThat(Files.mismatch(file, copy.resolve(name)))
-            .as("the first byte of %s that the record of '%s' lacks", name, state.name())
-            .isEqualTo(-1);
-        if (new ProcessBuilder("flock", "-w", "2", file.toString(), "true").start().waitFor()
-            != 0) {
-          locked.add(JsonValue.of(name));
-        }
-      }
-      return JsonObject.build()
-          .put("name", state.name())
-          .put("pod", ScriptedPod.NAME)
-          .put("volumeInitId", ScriptedPod.VOLUME_INIT_ID)
-          .put("configuration", state.configuration())
-          .put("volume", volume)
-          .put("locked", new JsonArray(locked))
-          .build();
-    }
-  }
-
-  private static JsonObject conclusions(JsonObject state, Path directory) throws Exception {
+  JsonObject conclusions(JsonObject state, Path directory) throws Exception {
     return JsonObject.build()
-        .put("withoutOperator", inNewPod(state, directory, VolumeUpgradeTest::prepareUnattended))
-        .put("start", inNewPod(state, directory, VolumeUpgradeTest::start))
-        .put("plannedRestart", inNewPod(state, directory, VolumeUpgradeTest::restartAsPlanned))
-        .put("refill", inNewPod(state, directory, VolumeUpgradeTest::refill))
+        .put("withoutOperator", inNewPod(state, directory, this::prepareUnattended))
+        .put("start", inNewPod(state, directory, this::start))
+        .put("plannedRestart", inNewPod(state, directory, this::restartAsPlanned))
+        .put("refill", inNewPod(state, directory, this::refill))
         .build();
   }
 
@@ -143,47 +107,36 @@ class VolumeUpgradeTest {
     }
   }
 
-  private static JsonValue prepareUnattended(ScriptedPod pod) throws Exception {
-    int code = pod.prepareVolume("");
-    assertThat(code).as(pod.read("log")).isIn(0, ScriptedPod.WAITS);
-    return JsonValue.of(code == 0 ? "starts" : "waits");
+  private JsonValue prepareUnattended(ScriptedPod pod) throws Exception {
+    return JsonValue.of(startsWithoutOperator(pod) ? "starts" : "waits");
   }
 
-  private static JsonValue restartAsPlanned(ScriptedPod pod) throws Exception {
+  private JsonValue restartAsPlanned(ScriptedPod pod) throws Exception {
     pod.offerWitness();
     return start(pod);
   }
 
-  private static JsonValue start(ScriptedPod pod) throws Exception {
+  private JsonValue start(ScriptedPod pod) throws Exception {
     boolean hadData = hasData(pod);
-    int code = pod.startContainer("exit " + SERVER_RAN).waitFor();
+    ContainerRun run = runContainer(pod);
     boolean reportsLoss = pod.read("message").startsWith(PodProblem.DATA_MISSING);
     if (reportsLoss) {
-      code = pod.startContainer("exit " + SERVER_RAN).waitFor();
+      run = runContainer(pod);
     }
     Matcher minimum = MINIMUM.matcher(pod.read("etc/aerospike.conf"));
     assertThat(minimum.find()).as(pod.read("log")).isTrue();
     return JsonObject.build()
         .put("reportsLoss", reportsLoss)
-        .put("waitsFor", awaitedMembers(pod.read("waits").strip()))
+        .put("waitsFor", run.waitedFor())
         .put("records", records(hadData, pod))
         .put("minClusterSize", Integer.parseInt(minimum.group(1)))
-        .put("startsServer", code == SERVER_RAN)
+        .put("startsServer", run.startedServer())
         .build();
   }
 
-  private static String awaitedMembers(String reason) {
-    return switch (reason) {
-      case "" -> "no member";
-      case "emptied" -> "the required members";
-      case "interrupted" -> "all members";
-      default -> throw new AssertionError("unexpected reason to wait: " + reason);
-    };
-  }
-
-  private static JsonValue refill(ScriptedPod pod) throws Exception {
+  private JsonValue refill(ScriptedPod pod) throws Exception {
     boolean hadData = hasData(pod);
-    pod.refill();
+    runRefill(pod);
     return JsonValue.of(records(hadData, pod));
   }
 
