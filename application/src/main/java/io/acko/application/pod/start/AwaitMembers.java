@@ -8,21 +8,26 @@ import io.acko.domain.api.PersistedKey;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.pod.ConfLines;
 import io.acko.domain.pod.PortState;
+import io.acko.domain.pod.conf.OwnNamespace;
+import io.acko.domain.pod.conf.PodEnvironment;
 import io.acko.domain.pod.start.MemberEntries;
 import io.acko.domain.pod.start.MemberSearch;
 import io.acko.domain.pod.start.PeerSearch;
 import io.acko.domain.pod.start.WaitReason;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
  * Waits until the pod's server may start: first for the members ({@link MemberSearch}), and then
  * for any other server ({@link PeerSearch}). The init container runs it once, and the server's
- * container repeats it before a start.
+ * container repeats it before a start. There it first waits for a ConfigMap of the pod's {@link
+ * OwnNamespace}, because a copied one names the members of another cluster.
  */
 public final class AwaitMembers implements PodTask<AwaitMembers.Result> {
+  private static final String LOG_PREFIX = "aerospike-init: ";
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration PAUSE = Duration.ofSeconds(2);
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
@@ -34,6 +39,7 @@ public final class AwaitMembers implements PodTask<AwaitMembers.Result> {
   public record Result(Optional<Duration> lastPauseEnd) {}
 
   private enum Stage {
+    CONFIG_MAP,
     MEMBERS,
     PEERS,
     PEERS_AGAIN
@@ -42,7 +48,7 @@ public final class AwaitMembers implements PodTask<AwaitMembers.Result> {
   private final PodPorts ports;
   private final WaitReason reason;
   private final Duration began;
-  private Stage stage = Stage.MEMBERS;
+  private Stage stage;
   private Optional<Duration> lastPauseEnd = Optional.empty();
 
   /** The time limit of {@link WaitReason#INTERRUPTED} begins now. */
@@ -50,12 +56,23 @@ public final class AwaitMembers implements PodTask<AwaitMembers.Result> {
     this.ports = ports;
     this.reason = reason;
     began = ports.clock().elapsed();
+    // The init container has just tested the ConfigMap itself.
+    stage = reason == WaitReason.NEW_POD ? Stage.MEMBERS : Stage.CONFIG_MAP;
   }
 
   @Override
   public Next<Result> step() {
     if (reason.endsAfter(ports.clock().elapsed().minus(began))) {
       return done();
+    }
+    if (stage == Stage.CONFIG_MAP) {
+      Optional<String> obstacle =
+          ownNamespace().obstacle(ports.configMapEntry(StartupFiles.KUBERNETES_NAMESPACE));
+      if (obstacle.isPresent()) {
+        ports.log().say(LOG_PREFIX + obstacle.get());
+        return new Wait<>(PAUSE);
+      }
+      stage = Stage.MEMBERS;
     }
     MemberEntries entries = new StartFacts(ports).members();
     if (stage == Stage.MEMBERS) {
@@ -72,6 +89,14 @@ public final class AwaitMembers implements PodTask<AwaitMembers.Result> {
     return PeerSearch.of(entries, rackConf, ports.pod().name())
         .map(this::lookAt)
         .orElseGet(this::done);
+  }
+
+  /** The server's container does not know the pod's address, so the hosts file tells it nothing. */
+  private OwnNamespace ownNamespace() {
+    return OwnNamespace.of(
+        PodEnvironment.of(Map.of(), "", Optional.empty()),
+        "",
+        new StartFacts(ports).text(OwnNamespace.RESOLVER_FILE));
   }
 
   private Next<Result> lookAt(PeerSearch search) {
@@ -103,7 +128,7 @@ public final class AwaitMembers implements PodTask<AwaitMembers.Result> {
   }
 
   private Next<Result> pause(String why) {
-    ports.log().say("aerospike-init: " + why);
+    ports.log().say(LOG_PREFIX + why);
     if (reason.isWatchedByProbe()) {
       // The file keeps a startup probe with a time limit from ending the container.
       ports.files().write(PersistedKey.AWAITING_COPIES.key(), "");

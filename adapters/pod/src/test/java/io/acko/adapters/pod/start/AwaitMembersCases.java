@@ -77,6 +77,17 @@ abstract class AwaitMembersCases {
         .isEqualTo(obstacle != null && reason != WaitReason.NEW_POD);
   }
 
+  @ParameterizedTest
+  @CsvSource({"shop, ", "copy, was written for the Kubernetes namespace shop"})
+  void restartWaitsForAConfigMapOfItsOwnKubernetesNamespace(String own, @Nullable String obstacle)
+      throws Exception {
+    RealPod pod = new RealPod(directory, "demo-0-3", 1);
+    pod.write("/etc/resolv.conf", "search " + own + ".svc.cluster.local\n");
+    pod.write(PodPaths.inConfigMap(StartupFiles.KUBERNETES_NAMESPACE), "shop");
+
+    assertObstacle(obstacle(pod, WaitReason.OUTDATED), obstacle);
+  }
+
   /** The pod is named 127, so its own name is a loopback address or a name that is malformed. */
   @ParameterizedTest(name = "{0}")
   @CsvSource(

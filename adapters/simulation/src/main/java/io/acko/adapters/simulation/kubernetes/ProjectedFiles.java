@@ -65,16 +65,11 @@ public final class ProjectedFiles implements StoreChange.Listener {
   }
 
   /**
-   * Returns the data of the ConfigMap as the start script of the pod's server reads it now. In a
-   * container that has restarted, that copy can be as old as {@link #SYNC_PERIOD}.
+   * Returns the data of the ConfigMap as the pod reads it at a time that is not later than now. In
+   * a container that has restarted, that copy can be as old as {@link #SYNC_PERIOD}.
    *
    * @param current the present data of the ConfigMap
    */
-  public JsonObject atServerStart(StoredObject pod, JsonObject current) {
-    return configMap(pod, current, engine.now());
-  }
-
-  /** Like {@link #atServerStart}, at a time that is not later than now. */
   public JsonObject configMap(StoredObject pod, JsonObject current, Instant time) {
     Instant initialized = initializations.get(pod.uid().text());
     if (initialized == null || pod.pod().confReport().isEmpty()) {
@@ -82,11 +77,6 @@ public final class ProjectedFiles implements StoreChange.Listener {
     }
     Instant synced = Collections.max(List.of(initialized, lastSync(pod, time)));
     return configMapAt(pod, synced).orElse(current);
-  }
-
-  /** Returns the content of the pod's file with the settings that the operator has applied. */
-  public String appliedSettings(StoredObject pod) {
-    return annotation(pod, ObjectNames.APPLIED_SETTINGS, engine.now()).orElse("");
   }
 
   /** Returns an annotation as the pod can read it at this time. */
