@@ -61,6 +61,20 @@
       <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- The cases of the migration agent also run on the real ports of a pod. -->
+    <dependency>
+      <groupId>io.acko</groupId>
+      <artifactId>acko-adapter-pod</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.acko</groupId>
+      <artifactId>acko-adapter-pod</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>

@@ -4,6 +4,8 @@ import static io.acko.domain.pod.migration.MigrationSetting.LIMIT;
 import static io.acko.domain.pod.migration.MigrationSetting.THREADS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.pod.RealPod;
+import io.acko.adapters.testkit.aerospike.SimulatedServer;
 import io.acko.application.pod.PodTask;
 import io.acko.application.pod.migration.ControlMigrations;
 import io.acko.application.pod.migration.RequestHolds;
@@ -13,10 +15,13 @@ import io.acko.domain.api.PersistedKey;
 import io.acko.domain.manifest.MigrationAgent;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.pod.PodIdentity;
 import io.acko.domain.pod.PodPaths;
 import io.acko.domain.pod.migration.HoldDeadline;
 import io.acko.domain.pod.migration.MigrationTimes;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -239,12 +244,12 @@ class MigrationAgentTest {
 
   /** Also has the cases that need an exact order of events. */
   @Nested
-  class InJava extends Contract {
+  class InMemory extends Contract {
     private final InMemoryPod pod = new InMemoryPod("demo-0-0", this::respond);
     private final InMemoryPod leavingPod = new InMemoryPod("demo-0-1", leaving::respond);
     private ControlMigrations agent;
 
-    InJava() {
+    InMemory() {
       pod.addPeer("demo-0-1.demo", InMemoryPod.SERVICE_PORT, leaving::respond);
       leavingPod.addPeer("demo-0-0.demo", InMemoryPod.SERVICE_PORT, this::respond);
       annotate("unlimited");
@@ -363,6 +368,111 @@ class MigrationAgentTest {
       run("noAgent; hook own");
 
       assertThat(leavingPod.elapsed()).isEqualTo(MigrationTimes.HOOK_TIMEOUT);
+    }
+  }
+
+  /** Runs the use cases on real files and sockets. */
+  @Nested
+  @Tag("full")
+  class OnRealPorts extends Contract {
+    private final SimulatedServer server;
+    private final SimulatedServer leavingServer;
+    private final RealPod pod;
+    private final RealPod leavingPod;
+    private ControlMigrations agent;
+
+    OnRealPorts(@TempDir Path folder) throws IOException {
+      // A pod assumes its own port for the other servers.
+      int port = freePort();
+      server = SimulatedServer.start(new InetSocketAddress("127.0.0.2", port), this::respond);
+      leavingServer =
+          SimulatedServer.start(new InetSocketAddress("127.0.0.3", port), leaving::respond);
+      AerospikeEndpoint nodeAddress = new AerospikeEndpoint("demo-0-0", "127.0.0.2", port);
+      AerospikeEndpoint leavingAddress = new AerospikeEndpoint("demo-0-1", "127.0.0.3", port);
+      pod = podBetween(folder, nodeAddress, leavingAddress);
+      leavingPod = podBetween(folder, leavingAddress, nodeAddress);
+      annotate("unlimited");
+      agent = new ControlMigrations(pod.ports());
+      letAgentAct();
+    }
+
+    private static int freePort() throws IOException {
+      try (ServerSocket socket = new ServerSocket()) {
+        socket.bind(new InetSocketAddress("127.0.0.2", 0));
+        return socket.getLocalPort();
+      }
+    }
+
+    private static RealPod podBetween(Path folder, AerospikeEndpoint own, AerospikeEndpoint peer)
+        throws IOException {
+      RealPod created =
+          new RealPod(folder.resolve(own.pod()), own.pod(), own.port())
+              .host(PodIdentity.LOOPBACK, own.host())
+              .host(own.pod() + ".demo", own.host())
+              .host(peer.pod() + ".demo", peer.host());
+      created.write(
+          PodPaths.RACK_CONF,
+          "mesh-seed-address-port demo-0-0.demo 3002\nmesh-seed-address-port demo-0-1.demo 3002\n");
+      return created;
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+      server.close();
+      leavingServer.close();
+    }
+
+    @Override
+    void annotate(String text) throws IOException {
+      pod.write(HoldDeadline.ANNOTATION_FILE, text);
+      leavingPod.write(HoldDeadline.ANNOTATION_FILE, text);
+    }
+
+    @Override
+    void removeAnnotationFile() throws IOException {
+      Files.delete(pod.path(HoldDeadline.ANNOTATION_FILE));
+    }
+
+    @Override
+    void setInConfigMap(String text) throws IOException {
+      pod.write(PodPaths.inConfigMap(StartupFiles.MIGRATION_HOLD), text);
+      leavingPod.write(PodPaths.inConfigMap(StartupFiles.MIGRATION_HOLD), text);
+    }
+
+    @Override
+    String readStateFile() {
+      return pod.read(STATE_FILE);
+    }
+
+    @Override
+    void writeStateFile(String text) throws IOException {
+      pod.write(STATE_FILE, text);
+    }
+
+    @Override
+    void runHook() {
+      RealPod.Job<Boolean> hook = leavingPod.start(new RequestHolds(leavingPod.ports()));
+      while (hook.step().isEmpty()) {
+        letAgentAct();
+      }
+    }
+
+    @Override
+    void kill() {
+      agent = new ControlMigrations(pod.ports());
+    }
+
+    @Override
+    void letAgentAct() {
+      if (hasAgent) {
+        agent.step();
+      }
+    }
+
+    @Override
+    void awaitThat(Callable<Boolean> condition) throws Exception {
+      letAgentAct();
+      assertThat(condition.call()).isTrue();
     }
   }
 
