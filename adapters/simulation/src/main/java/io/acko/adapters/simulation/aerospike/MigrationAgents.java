@@ -12,7 +12,6 @@ import io.acko.application.pod.TaskRun;
 import io.acko.application.pod.migration.ControlMigrations;
 import io.acko.application.pod.migration.HoldDeadlineFiles;
 import io.acko.application.pod.migration.RequestHolds;
-import io.acko.domain.pod.migration.MigrationStateFile;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,8 +36,6 @@ final class MigrationAgents {
     PodPorts ports = agents.ports(pod, ObjectNames.SERVER_CONTAINER);
     pods.removeIf(one -> !one.server().isRunning());
     pods.add(new AgentPod(server, ports));
-    // The start script removes the state of the previous server's agent.
-    ports.files().delete(MigrationStateFile.pathIn(ports.pod()));
     agents.runBeside(pod, server, ControlMigrations::new);
   }
 
