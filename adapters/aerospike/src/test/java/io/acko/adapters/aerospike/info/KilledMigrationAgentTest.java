@@ -52,7 +52,7 @@ class KilledMigrationAgentTest {
     POD_RESTARTS(HOLD, POD_LEAVES, POD_RETURNS),
     HOLD_IS_RENEWED(HOLD, HOLD, POD_LEAVES, POD_RETURNS),
     NO_POD_LEAVES(HOLD, after(MigrationTimes.DEPARTURE_TIMEOUT)),
-    DEADLINE_PASSES(HOLD, POD_LEAVES, after(Duration.ofSeconds(300))),
+    DEADLINE_PASSES(HOLD, POD_LEAVES, after(Duration.ofMinutes(5))),
     MIGRATION_ENDS(MIGRATION, SPEED, new Event(node -> node.cluster(2, "B", false), OWN)),
     SPEED_TIMES_OUT(MIGRATION, SPEED, after(MigrationTimes.MAX_SPEED_TIME)),
     END_IS_REQUESTED(MIGRATION, SPEED, request(MigrationRequest.RESTORE, OWN)),
