@@ -74,13 +74,18 @@ public final class WitnessFiles {
         && ports.storage().write(path, StoredWitness.DEVICE_OFFSET, page);
   }
 
-  /** Writes in place: on a full disk that still ends the old witness, which a rename would not. */
+  /**
+   * A list of members often replaces an equal one, so a kill must leave one of the two. Any other
+   * text is written in place: on a full disk that still ends the old witness.
+   */
   private boolean storeInFile(String file, StoredWitness witness) {
     TextFiles files = ports.files();
     if (witness.isAbsent()) {
       return !files.exists(file) || (files.delete(file) && files.sync(file));
     }
-    return files.write(file, witness.text() + "\n") && files.sync(file);
+    String text = witness.text() + "\n";
+    return (witness.listsMembers() ? files.replace(file, text) : files.write(file, text))
+        && files.sync(file);
   }
 
   /** Returns the header of a file or device, or empty if it cannot be read. */

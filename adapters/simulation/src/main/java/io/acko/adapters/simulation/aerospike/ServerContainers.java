@@ -109,14 +109,20 @@ final class ServerContainers {
 
   /** Returns how the container would end if the server cannot start in this pod. */
   Optional<ContainerExit> serverFailure(StoredObject pod) {
-    return failure(pod, ServerConf.open(conf(pod), machine(pod)));
+    return failure(pod, ServerConf.open(conf(pod), machine(pod)), _ -> Optional.empty());
   }
 
-  private Optional<ContainerExit> failure(StoredObject pod, ServerConf.ParseResult parsed) {
+  /** The agent finishes an erasure, so only a server that really starts can find one unfinished. */
+  private Optional<ContainerExit> failure(
+      StoredObject pod,
+      ServerConf.ParseResult parsed,
+      Function<ServerConf, Optional<String>> partlyErased) {
     Optional<StartupError> rejection =
         parsed
             .accepted()
-            .flatMap(conf -> mesh.damagedPath(conf, spec(pod).mounts()))
+            .flatMap(
+                conf ->
+                    mesh.damagedPath(conf, spec(pod).mounts()).or(() -> partlyErased.apply(conf)))
             .map(StartupError::damagedHeader)
             .or(parsed::rejected);
     rejection.ifPresent(output -> traceRefusal(pod, output.text()));
@@ -181,7 +187,7 @@ final class ServerContainers {
             .filter(path -> servers.isLocked(mounts, path))
             .findFirst()
             .map(path -> fileInUse(pod, path))
-            .or(() -> failure(pod, parsed));
+            .or(() -> failure(pod, parsed, valid -> mesh.partlyErasedPath(valid, mounts)));
     if (failure.isPresent()) {
       end(run, failure.get());
       return Optional.empty();

@@ -115,14 +115,19 @@ class KilledAgentTest {
                 case REFILL -> cluster.setImage("aerospike:ce-8.1.2.5");
               }
               cluster.advance(SETTLED).awaitReady().advance(SETTLED).awaitReady();
-              assertOutcome(cluster, fatalAction);
+              assertOutcome(
+                  cluster, fatalAction, victim == Victim.POD && restart == Restart.REFILL);
             });
     return actions[0];
   }
 
-  private static void assertOutcome(SimulatedCluster cluster, int fatalAction) {
+  /** The deletion of a pod can be a second failure while a rolling restart has another pod away. */
+  private static void assertOutcome(
+      SimulatedCluster cluster, int fatalAction, boolean mayBeSecondFailure) {
     String run = "killed before action " + fatalAction;
     assertThat(cluster.records().lost()).as(run).isZero();
-    assertThat(cluster.deletes().returned()).as(run).isZero();
+    if (!mayBeSecondFailure || cluster.events("DeletedRecordsMayHaveReturned").isEmpty()) {
+      assertThat(cluster.deletes().returned()).as(run).isZero();
+    }
   }
 }

@@ -143,15 +143,22 @@ final class DiskStore {
   Optional<String> damagedPath(ServerConf conf, VolumeMounts mounts) {
     return conf.namespaces().stream()
         .map(namespace -> NamespaceStorage.of(mounts, namespace))
-        .filter(storage -> damaged.contains(storage) || hasForeignHeader(storage))
+        .filter(damaged::contains)
         .map(storage -> storage.paths().getFirst().path())
         .findFirst();
   }
 
-  private boolean hasForeignHeader(NamespaceStorage storage) {
-    return storage.paths().stream()
-        .flatMap(path -> files.image(VolumeFiles.id(path.volume(), path.path())).stream())
-        .anyMatch(StorageImage::isForeign);
+  Optional<String> partlyErasedPath(ServerConf conf, VolumeMounts mounts) {
+    return conf.namespaces().stream()
+        .flatMap(namespace -> NamespaceStorage.of(mounts, namespace).paths().stream())
+        .map(VolumePath::path)
+        .filter(
+            path ->
+                files
+                    .image(VolumeFiles.id(mounts, path))
+                    .filter(StorageImage::isForeign)
+                    .isPresent())
+        .findFirst();
   }
 
   boolean hasHeader(String volume, String path) {

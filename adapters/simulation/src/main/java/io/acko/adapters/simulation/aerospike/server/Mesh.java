@@ -113,6 +113,11 @@ public final class Mesh {
     return diskStore.damagedPath(conf, mounts);
   }
 
+  /** Returns a device whose erasure is unfinished. No server starts on it. */
+  public Optional<String> partlyErasedPath(ServerConf conf, VolumeMounts mounts) {
+    return diskStore.partlyErasedPath(conf, mounts);
+  }
+
   /** Returns whether a server has initialized this data file or device since it was last erased. */
   public boolean hasHeader(String volume, String path) {
     return diskStore.hasHeader(volume, path);
