@@ -42,7 +42,6 @@ public final class EraseStorage {
     List<ErasureRule.Candidate> candidates = new ArrayList<>();
     for (StoredNamespace namespace : namespaces) {
       namespace.paths().stream()
-          .distinct()
           .filter(path -> storage.kind(path) != StorageKind.ABSENT)
           .forEach(path -> candidates.add(candidate(namespace.name(), path)));
     }

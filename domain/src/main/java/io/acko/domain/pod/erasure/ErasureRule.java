@@ -56,6 +56,9 @@ public final class ErasureRule {
   public record Refused(String reason) implements Verdict {}
 
   public static Verdict decide(List<Candidate> candidates, Origin origin) {
+    if (candidates.stream().map(one -> one.file().path()).distinct().count() < candidates.size()) {
+      return new Refused("the configuration names a file or device twice");
+    }
     return candidates.stream()
         .flatMap(one -> refusalOfAccess(one).or(() -> refusalOfContent(one, origin)).stream())
         .findFirst()

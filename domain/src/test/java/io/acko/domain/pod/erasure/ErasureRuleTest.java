@@ -46,7 +46,8 @@ class ErasureRuleTest {
 
   /** Puts a flawless file before the candidate. */
   private static String decide(ErasureRule.Origin origin, ErasureRule.Candidate candidate) {
-    var first = new ErasureRule.Candidate("test", file(OWN), true, HELD, false);
+    StoredFile flawless = new StoredFile("/first", StorageKind.FILE, Optional.of(1L), Optional.of(OWN));
+    var first = new ErasureRule.Candidate("test", flawless, true, HELD, false);
     return switch (ErasureRule.decide(List.of(first, candidate), origin)) {
       case ErasureRule.Refused(String reason) -> reason;
       case ErasureRule.Permitted(List<StoredFile> files) -> "erases " + files.size();
@@ -74,6 +75,13 @@ class ErasureRuleTest {
     assertThat(decide(REPAIR, file(header("test", 1)))).isEqualTo("erases 2");
     assertThat(decide(REPAIR, file(header("other", 1))))
         .isEqualTo("/a belongs to another namespace");
+  }
+
+  @Test
+  void keepsAFileThatIsNamedTwice() {
+    var twice = new ErasureRule.Candidate("test", file(OWN), true, HELD, false);
+    assertThat(ErasureRule.decide(List.of(twice, twice), LEFT))
+        .isEqualTo(new ErasureRule.Refused("the configuration names a file or device twice"));
   }
 
   @Test

@@ -70,6 +70,7 @@ class SurplusProofTest {
           cluster-stable=;migrate-threads=0                | b is held
           cluster-stable=;data_used_pct=69                 | b is crowded
           cluster_generation=9                             | the cluster of b has changed again
+          cluster_generation=4294967304                    | the cluster of b has changed again
           cluster_generation=7                             | the cluster of b has changed again
           cluster_size=3                                   | the cluster of b has changed again
           cluster_size=1                                   | the cluster of b has changed again

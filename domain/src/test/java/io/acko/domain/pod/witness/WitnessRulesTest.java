@@ -112,6 +112,12 @@ class WitnessRulesTest {
   }
 
   @Test
+  void witnessEndsAtTheZerosOfAPowerFailure() {
+    assertThat(StoredWitness.read("\0\0a").isAbsent()).isTrue();
+    assertThat(StoredWitness.read("a 0 late-deletes\n\0\0").notesLateDeletes()).isTrue();
+  }
+
+  @Test
   void failingAttemptsBecomeRare() {
     assertThat(
             Stream.iterate(WitnessAttempts.DUE, WitnessAttempts::afterRound)

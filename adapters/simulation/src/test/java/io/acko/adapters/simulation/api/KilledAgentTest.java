@@ -66,6 +66,7 @@ class KilledAgentTest {
   }
 
   @ParameterizedTest
+  @Tag("full")
   @CsvSource({"TWO_FILES, CRASH, AGENT", "DEVICE, CRASH, POD"})
   void losesNoRecordAndReturnsNoDeletedOne(Storage storage, Restart restart, Victim victim) {
     int actions = play(storage, restart, victim, /* fatalAction= */ 0);
@@ -74,7 +75,7 @@ class KilledAgentTest {
   }
 
   @ParameterizedTest
-  @Tag("full")
+  @Tag("nightly")
   @CsvSource({
     "TWO_FILES, CRASH, POD",
     "DEVICE, CRASH, AGENT",
