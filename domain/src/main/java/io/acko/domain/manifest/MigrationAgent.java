@@ -7,7 +7,6 @@ import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.pod.migration.HoldDeadline;
 import io.acko.domain.pod.migration.MigrationTimes;
 import io.acko.domain.spec.ObjectNames;
-import java.time.Duration;
 import java.util.Map;
 
 /**
@@ -38,9 +37,6 @@ public final class MigrationAgent {
 
   /** The variable that holds the service port. */
   public static final String PORT_VARIABLE = "ACKO_SERVICE_PORT";
-
-  /** The longest time that the hook waits for the other nodes to confirm a hold. */
-  public static final Duration HOOK_TIMEOUT = MigrationTimes.HOOK_TIMEOUT;
 
   static final String DIRECTORY = ObjectNames.MIGRATION_HOLD_DIRECTORY;
   static final String FILE = HoldDeadline.FILE_NAME;

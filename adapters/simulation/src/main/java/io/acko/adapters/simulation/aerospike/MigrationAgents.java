@@ -1,9 +1,6 @@
 package io.acko.adapters.simulation.aerospike;
 
-import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.Server;
-import io.acko.adapters.simulation.engine.SimulationEngine;
-import io.acko.adapters.simulation.kubernetes.ProjectedFiles;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.pod.SimulatedAgents;
 import io.acko.application.pod.PodPorts;
@@ -26,8 +23,7 @@ final class MigrationAgents {
   /** The container of a server with a migration agent. The server can outlive the pod. */
   private record AgentPod(Server server, PodPorts ports) {}
 
-  MigrationAgents(
-      SimulationEngine engine, Mesh mesh, ProjectedFiles files, SimulatedAgents agents) {
+  MigrationAgents(SimulatedAgents agents) {
     this.agents = agents;
   }
 

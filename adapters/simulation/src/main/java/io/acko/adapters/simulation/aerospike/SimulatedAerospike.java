@@ -65,7 +65,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     this.mesh = new Mesh(settings, engine.seed().stream("mesh"));
     ProjectedFiles files = new ProjectedFiles(engine);
     this.agents = new SimulatedAgents(engine, store, mesh, servers, files);
-    this.migrations = new MigrationAgents(engine, mesh, files, agents);
+    this.migrations = new MigrationAgents(agents);
     this.containers = new ServerContainers(engine, store, mesh, servers, agents, migrations);
     store.listen(files);
     store.listen(this);

@@ -3,7 +3,7 @@ package io.acko.adapters.simulation.kubernetes;
 import io.acko.adapters.simulation.engine.RandomStream;
 import io.acko.adapters.simulation.engine.SimulationEngine;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.manifest.MigrationAgent;
+import io.acko.domain.pod.migration.MigrationTimes;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
 import java.util.Collections;
@@ -401,7 +401,7 @@ final class Kubelet implements StoreChange.Listener {
       Duration least =
           most.compareTo(Duration.ofSeconds(1)) > 0 ? FASTEST_END : Duration.ofMillis(50);
       if (files.migrationHold(pod, engine.now()).filter(Duration::isZero).isEmpty()) {
-        least = Collections.min(List.of(most, least.plus(MigrationAgent.HOOK_TIMEOUT)));
+        least = Collections.min(List.of(most, least.plus(MigrationTimes.HOOK_TIMEOUT)));
       }
       update(pod, state -> state.probed(/* succeeds= */ false, isGated(pod), engine.now()));
       engine.after(
