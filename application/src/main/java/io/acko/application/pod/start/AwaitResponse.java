@@ -42,6 +42,11 @@ public final class AwaitResponse implements PodTask<AwaitResponse.Result> {
 
   @Override
   public Next<Result> step() {
+    // An agent can start anew beside a server that has responded before. That server may have
+    // accepted writes, so no silence is a reason to stop it.
+    if (!ports.files().exists(PersistedKey.UNANSWERED.key())) {
+      return afterResponse();
+    }
     HostAndPort server = ports.pod().serverOn(PodIdentity.LOOPBACK);
     Duration limit = WaitingServers.RESPONSE_TIMEOUT;
     try (PodNetwork.Connection connection = ports.network().connect(server, limit)) {

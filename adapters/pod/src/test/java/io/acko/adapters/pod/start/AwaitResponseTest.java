@@ -6,12 +6,17 @@ import io.acko.adapters.pod.RealPod;
 import io.acko.application.pod.PodTask;
 import io.acko.application.pod.start.AwaitResponse;
 import io.acko.application.pod.start.PrepareServer;
+import io.acko.domain.api.PersistedKey;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.pod.PodPaths;
 import io.acko.domain.pod.start.StartOrder;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -29,6 +34,15 @@ class AwaitResponseTest extends AwaitResponseCases {
     pod.limitTimeouts(Duration.ofMillis(50));
     container = pod.start(supervise());
     assertFirstStart();
+  }
+
+  @Test
+  void newAgentDoesNotStopASilentServerThatHasRespondedBefore() throws IOException {
+    pod.write(PodPaths.inConfigMap(StartupFiles.MIN_CLUSTER_SIZE), "1");
+    Files.delete(pod.path(PersistedKey.UNANSWERED.key()));
+
+    assertThat(nextLine()).isEqualTo("agent");
+    assertThat(pod.path(PersistedKey.AWAITING_COPIES.key())).doesNotExist();
   }
 
   private PodTask<Boolean> supervise() {
