@@ -13,10 +13,12 @@ import io.acko.domain.backup.job.SampleJobs;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.manifest.AgentLauncher;
 import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.MigrationAgent;
 import io.acko.domain.manifest.PreflightPodManifest;
 import io.acko.domain.manifest.ServerProbes;
+import io.acko.domain.manifest.SupervisorScript;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.BackupDestination;
 import io.acko.domain.spec.BackupJobSettings;
@@ -87,9 +89,12 @@ class RenderedScriptsTest {
     // The probes and the migration agent evaluate scripts from environment variables.
     scripts.put("#!/usr/bin/env bash\n" + ServerProbes.SCRIPT, "probe");
     scripts.put("#!/usr/bin/env bash\n" + MigrationAgent.SCRIPT, "migrations");
+    scripts.put(
+        "#!/usr/bin/env bash\n" + SupervisorScript.text(new AgentLauncher("java", "lib/*", "Main")),
+        "supervisor");
     assertThat(scripts.values())
-        .as("scripts of pods (7) and Jobs (6)")
-        .hasSizeGreaterThanOrEqualTo(13);
+        .as("scripts of pods (8) and Jobs (6)")
+        .hasSizeGreaterThanOrEqualTo(14);
 
     List<String> findings = shellCheck();
 

@@ -1,0 +1,45 @@
+package io.acko.adapters.pod.agent;
+
+import io.acko.adapters.pod.RealTimeLoop;
+import io.acko.application.pod.PodPorts;
+import io.acko.application.pod.migration.RequestHolds;
+import io.acko.application.pod.start.RecordShutdown;
+import io.acko.application.pod.witness.CheckLastDeletes;
+import io.acko.application.pod.witness.RecordWitness;
+import io.acko.domain.api.PersistedKey;
+import io.acko.domain.pod.migration.MigrationTimes;
+import io.acko.domain.pod.start.StartOrder;
+import java.time.Duration;
+
+/** The three commands around the stop of a server, in the order in which they run. */
+final class Stop {
+  private Stop() {}
+
+  /**
+   * Requests the holds, and records the witness meanwhile, because the cluster may have become
+   * stable less than a second ago. The pod stops whatever the outcome is.
+   */
+  static int leave(PodPorts ports) throws InterruptedException {
+    if (ports.files().exists(PersistedKey.UNANSWERED.key())) {
+      return Agent.SUCCEEDED;
+    }
+    Duration deadline = ports.clock().elapsed().plus(MigrationTimes.HOOK_TIMEOUT);
+    Jobs jobs = new Jobs(ports.log());
+    Thread witness = jobs.runOnce("witness", () -> new RecordWitness(ports).run());
+    // This job has its own time limit, after which it takes back its requests.
+    jobs.runOnce("hold", () -> RealTimeLoop.run(new RequestHolds(ports))).join();
+    witness.join(deadline.minus(ports.clock().elapsed()));
+    return Agent.SUCCEEDED;
+  }
+
+  static int lastCheck(PodPorts ports) {
+    new CheckLastDeletes(ports).run();
+    return Agent.SUCCEEDED;
+  }
+
+  static int afterShutdown(PodPorts ports, StartOrder.StartServer order)
+      throws InterruptedException {
+    RealTimeLoop.run(new RecordShutdown(ports, order.fill()));
+    return Agent.SUCCEEDED;
+  }
+}

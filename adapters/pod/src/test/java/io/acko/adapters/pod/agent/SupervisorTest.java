@@ -1,0 +1,220 @@
+package io.acko.adapters.pod.agent;
+
+import static io.acko.adapters.pod.agent.AgentContainer.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.adapters.pod.RealPod;
+import io.acko.domain.api.PersistedKey;
+import io.acko.domain.manifest.AgentLauncher;
+import io.acko.domain.manifest.ScriptedNode;
+import io.acko.domain.manifest.SupervisorScript;
+import io.acko.domain.observation.PodProblem;
+import io.acko.domain.observation.StartFailures;
+import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.pod.LockResult;
+import io.acko.domain.pod.PodPaths;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the supervisor in bash, with the agent's JVM and stand-ins for the server and its port. */
+@Tag("full")
+@EnabledOnOs(OS.LINUX)
+@Timeout(60)
+class SupervisorTest {
+  /** Prints its minimum, and runs until its SIGTERM. */
+  private static final String SERVER =
+      """
+      trap 'echo server stops; exit 0' TERM
+      echo server starts with $(grep min-cluster-size "$2")
+      while :; do sleep 0.05; done
+      """;
+
+  @TempDir private Path directory;
+  private ScriptedNode port;
+  private RealPod pod;
+  private String dataFile;
+
+  @BeforeEach
+  void createMemberWithData() throws IOException {
+    port = new ScriptedNode(1, 0);
+    pod = new RealPod(directory, "demo-0-0", port.port());
+    dataFile = pod.path("/data/test.dat").toString();
+    String conf =
+        "service {\n}\nnamespace test {\n\tstorage-engine device {\n\t\tfile %s\n\t}\n}\n"
+            .formatted(dataFile);
+    pod.write(dataFile, "records");
+    pod.write(PodPaths.OWN_CONF, conf);
+    pod.write(PodPaths.RACK_CONF, conf);
+    pod.write(PodPaths.inConfigMap(StartupFiles.MEMBERS), "demo-0-0.demo 3000\n");
+    pod.write(PodPaths.inConfigMap(StartupFiles.MEMBERS_HAVE_DATA), dataFile + "\n");
+    pod.write(PodPaths.inConfigMap(StartupFiles.MIN_CLUSTER_SIZE), "3");
+  }
+
+  @AfterEach
+  void closePort() throws IOException {
+    port.close();
+    pod.close();
+  }
+
+  @Test
+  void killedAgentStartsAgainBesideTheSameServer() throws Exception {
+    try (AgentContainer container = start(SERVER)) {
+      await(() -> exists(PersistedKey.TIMEOUT_COUNTS));
+      assertThat(exists(PersistedKey.UNANSWERED)).isFalse();
+
+      container.jvms().forEach(ProcessHandle::destroyForcibly);
+      container.awaitLog("the agent has ended with the exit code 137");
+      Files.delete(pod.path(PersistedKey.TIMEOUT_COUNTS.key()));
+      await(() -> exists(PersistedKey.TIMEOUT_COUNTS));
+
+      assertThat(container.log()).containsOnlyOnce("server starts").doesNotContain("server stops");
+      assertThat(pod.ports().storage().lock(dataFile)).isInstanceOf(LockResult.InUse.class);
+      container.terminate();
+      assertThat(container.exitCode()).isZero();
+      assertThat(pod.ports().storage().lock(dataFile)).isInstanceOf(LockResult.Held.class);
+    }
+  }
+
+  @Test
+  void frozenAgentHindersNeitherTheProbesNorTheStop() throws Exception {
+    pod.write(MovedAgent.HANG + "watch", "");
+    pod.write(MovedAgent.HANG + "last-check", "");
+    try (AgentContainer container = start(SERVER)) {
+      container.awaitLog("server starts");
+      container.awaitLog("hangs before watch");
+      ProcessHandle agent = container.jvms().getFirst();
+      assertThat(new ProcessBuilder("bash", "-c", "kill -STOP " + agent.pid()).start().waitFor())
+          .isZero();
+      await(() -> !exists(PersistedKey.UNANSWERED));
+
+      container.terminate();
+
+      assertThat(container.exitCode()).isZero();
+      assertThat(container.log()).contains("server stops");
+      assertThat(agent.isAlive()).isFalse();
+    }
+  }
+
+  @Test
+  void orderlyShutdownOfAnUnfilledServerIsRecorded() throws Exception {
+    String marker = dataFile + PersistedKey.UNFILLED_DATA_FILE.key();
+    pod.write(marker, "");
+    port.pause();
+    try (AgentContainer container = start(SERVER)) {
+      container.awaitLog("server starts");
+      assertThat(pod.path(marker)).hasContent("started");
+
+      container.terminate();
+
+      assertThat(container.exitCode()).isZero();
+      assertThat(pod.path(marker)).isEmptyFile();
+    }
+  }
+
+  @Test
+  void waitingServerStartsAgainWithALowerMinimum() throws Exception {
+    pod.write(MovedAgent.SHORT_TIMEOUTS, "");
+    port.pause();
+    try (AgentContainer container = start(SERVER)) {
+      container.awaitLog("server starts with min-cluster-size 3");
+
+      pod.write(PodPaths.inConfigMap(StartupFiles.MIN_CLUSTER_SIZE), "2");
+
+      container.awaitLog("server starts with min-cluster-size 2");
+      assertThat(container.log()).contains("so it starts again").containsOnlyOnce("server stops");
+      assertThat(exists(PersistedKey.UNANSWERED)).isTrue();
+      container.terminate();
+      assertThat(container.exitCode()).isZero();
+    }
+  }
+
+  @Test
+  void noServerStartsIfTheAgentIsKilledWhileItPrepares() throws Exception {
+    pod.write(MovedAgent.HANG + "replace", "");
+    try (AgentContainer container = start(SERVER)) {
+      container.awaitLog("hangs before replace");
+
+      container.jvms().forEach(ProcessHandle::destroyForcibly);
+
+      assertThat(container.exitCode()).isOne();
+      assertThat(container.log()).contains("exit code 137, so no server starts");
+      assertThat(container.log()).doesNotContain("server starts with");
+    }
+  }
+
+  @Test
+  void sigtermEndsAContainerThatStillPrepares() throws Exception {
+    pod.write(MovedAgent.HANG + "replace", "");
+    try (AgentContainer container = start(SERVER)) {
+      container.awaitLog("hangs before replace");
+
+      container.terminate();
+
+      assertThat(container.exitCode()).isEqualTo(143);
+      assertThat(container.log()).doesNotContain("server starts with");
+    }
+  }
+
+  @Test
+  void missingDataFileEndsTheContainerWithAReport() throws Exception {
+    Files.delete(Path.of(dataFile));
+    try (AgentContainer container = start(SERVER)) {
+      assertThat(container.exitCode()).isZero();
+      assertThat(pod.read(PodPaths.TERMINATION_LOG))
+          .isEqualTo(PodProblem.DATA_MISSING + " " + dataFile + "\n");
+      assertThat(container.log()).doesNotContain("server starts");
+    }
+  }
+
+  @Test
+  void noServerStartsOnAFileThatIsInUse() throws Exception {
+    assertThat(pod.ports().storage().lock(dataFile)).isInstanceOf(LockResult.Held.class);
+    try (AgentContainer container = start(SERVER)) {
+      assertThat(container.exitCode()).isOne();
+      assertThat(container.log())
+          .contains(StartFailures.FILE_IN_USE + " " + dataFile)
+          .doesNotContain("server starts");
+    }
+  }
+
+  @Test
+  void failedServerGivesItsExitCodeAndItsCause() throws Exception {
+    String server = "echo '{test} out of space'; echo 'CRITICAL (config): wrong'; exit 7";
+    try (AgentContainer container = start(server)) {
+      assertThat(container.exitCode()).isEqualTo(7);
+      assertThat(pod.read(PodPaths.TERMINATION_LOG))
+          .isEqualTo(PodProblem.NEVER_STARTED + "\nCRITICAL (config): wrong\n");
+      assertThat(pod.read(PersistedKey.MISSED_WRITES.key())).isEqualTo("{test} out of space\n");
+    }
+  }
+
+  @Test
+  void kubeletRewritesNothingInTheScript() {
+    assertThat(SupervisorScript.text(new AgentLauncher("java", "lib/*", "Main")))
+        .doesNotContain("$$", "$(")
+        .contains(" 'lib/*' ");
+  }
+
+  private AgentContainer start(String server) throws IOException {
+    String script =
+        SupervisorScript.text(AgentContainer.LAUNCHER)
+            .replaceAll("/(etc/aerospike|dev/termination-log)", directory + "$0");
+    String movedServer = server.replace("\"$2\"", "\"" + directory + "$2\"");
+    return new AgentContainer(
+        pod, List.of("bash", "-c", script, "start", "bash", "-c", movedServer, "asd"));
+  }
+
+  private boolean exists(PersistedKey file) {
+    return Files.exists(pod.path(file.key()));
+  }
+}

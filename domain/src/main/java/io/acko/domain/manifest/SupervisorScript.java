@@ -1,0 +1,66 @@
+package io.acko.domain.manifest;
+
+import io.acko.domain.api.PersistedKey;
+import io.acko.domain.observation.PodProblem;
+import io.acko.domain.observation.StartFailures;
+import io.acko.domain.pod.AgentCommand;
+import io.acko.domain.pod.PodPaths;
+import io.acko.domain.pod.start.OrderLines;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The first process of a server container that has an agent. It lets the agent prepare a start,
+ * locks the data files, and runs the server with the agent beside it. It also forwards signals, and
+ * writes the cause of a server failure to the termination message, which {@link PodProblem} parses.
+ *
+ * <p>The script makes no decision about data. If the agent cannot prepare a start, no server
+ * starts. After that, an agent that ends is started again, and the server keeps running.
+ */
+public final class SupervisorScript {
+  /** The longest time by which the agent delays the server's SIGTERM. */
+  private static final Duration LAST_CHECK_TIMEOUT = Duration.ofSeconds(2);
+
+  /** If the agent needs longer to record a shutdown, the next start takes it for a crash. */
+  private static final Duration AFTER_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
+
+  // The kubelet rewrites "$$" and "$(NAME)" in a command, so the script must contain neither.
+  private static final ShellScript SCRIPT =
+      ShellScript.load(SupervisorScript.class, "supervisor.sh");
+
+  private SupervisorScript() {}
+
+  /** Returns the text for {@code bash -c}. Its arguments are the server and its options. */
+  public static String text(AgentLauncher agent) {
+    return SCRIPT.render(
+        Map.ofEntries(
+            Map.entry(
+                "AGENT",
+                agent.words().stream()
+                    .map(SupervisorScript::quoted)
+                    .collect(Collectors.joining(" "))),
+            Map.entry("PREPARE", AgentCommand.PREPARE.word()),
+            Map.entry("WATCH", AgentCommand.WATCH.word()),
+            Map.entry("LAST_CHECK", AgentCommand.LAST_CHECK.word()),
+            Map.entry("LAST_CHECK_SECONDS", LAST_CHECK_TIMEOUT.toSeconds()),
+            Map.entry("AFTER_SHUTDOWN", AgentCommand.AFTER_SHUTDOWN.word()),
+            Map.entry("AFTER_SHUTDOWN_SECONDS", AFTER_SHUTDOWN_TIMEOUT.toSeconds()),
+            Map.entry("START_AGAIN_CODE", AgentCommand.START_AGAIN_CODE),
+            Map.entry("START_ORDER", OrderLines.START),
+            Map.entry("END_ORDER", OrderLines.END),
+            Map.entry("SERVICE_PORT_VARIABLE", MigrationAgent.PORT_VARIABLE),
+            Map.entry("UNANSWERED_FILE", PersistedKey.UNANSWERED.key()),
+            Map.entry("WAITING_FILE", PersistedKey.AWAITING_COPIES.key()),
+            Map.entry("MISSED_WRITES_FILE", PersistedKey.MISSED_WRITES.key()),
+            Map.entry("STARTED_FILE", PersistedKey.STARTED.key()),
+            Map.entry("TERMINATION_LOG", PodPaths.TERMINATION_LOG),
+            Map.entry("NEVER_STARTED", PodProblem.NEVER_STARTED),
+            Map.entry("LOCK_FUNCTION", ShellScript.LOCK_FUNCTION),
+            Map.entry("FILE_IN_USE", StartFailures.FILE_IN_USE)));
+  }
+
+  private static String quoted(String word) {
+    return word.matches("[-+=:./\\w]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+}

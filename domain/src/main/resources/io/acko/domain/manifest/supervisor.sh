@@ -1,0 +1,109 @@
+# containerd 2 and CRI-O set a soft limit of 1024 open files, below proto-fd-max.
+ulimit -Sn 1048576 2>/dev/null || ulimit -Sn hard
+# The server dumps no core as PID 1, and must not as a child either.
+ulimit -Sc 0
+agent=(__AGENT__)
+unanswered=__UNANSWERED_FILE__
+
+# The order has one value on each line. It comes through a pipe, because the disk may be full.
+trap 'kill -KILL $! 2>/dev/null; exit 143' TERM INT
+mapfile -t order < <(exec "${agent[@]}" __PREPARE__)
+wait $! || { echo "aerospike-start: the agent has failed with the exit code $?, so no server starts"; exit 1; }
+[[ ${order[0]} != __END_ORDER__ ]] || exit 0
+[[ ${order[0]} == __START_ORDER__ ]] || { echo "aerospike-start: the agent has given no order, so no server starts"; exit 1; }
+
+__LOCK_FUNCTION__
+run_server() {
+  for path in "${order[@]:3}"; do
+    lock_data_file "$path" || { echo "__FILE_IN_USE__ $path"; exit 1; }
+  done
+  exec "$@" --config-file "${order[1]}"
+}
+
+# The server logs the first rejected write at once, and then one line in each ticker interval.
+rejections='\{[^}]+\} (out of space|replica write fail)|arenax alloc failed'
+declare -A noted=()
+note_rejection() { [ -n "${noted[$1]:-}" ] || { echo "$1" >> __MISSED_WRITES_FILE__ && noted[$1]=1; }; }
+# After an abort, the cause is too far from the end of the log for the kubelet's fallback.
+report() {
+  local line previous='' cause='' verbose=''
+  while IFS= read -r line; do
+    line=${line:0:1000}
+    if [[ $line =~ $rejections ]]; then note_rejection "${BASH_REMATCH[0]}"; fi
+    case $line in
+      *'CRITICAL ('*) cause=${cause:-$previous$line} ;;
+      *'received, aborting'*) cause=${cause:-$line} ;;
+      *'WARNING ('*' failed '*' check'*) previous= ;; # best practices are never the cause
+      *'WARNING ('*) previous=$line$'\n' ;;
+      *'initializing services'*) verbose=1 ;;
+      *'service ready'*) previous=; true > __STARTED_FILE__ ;;
+    esac
+  done
+  # Above log level info, the server does not log that it is ready.
+  if [ -z "$verbose" ] && [ "$SECONDS" -ge 30 ]; then true > __STARTED_FILE__; fi
+  if [ -z "$cause" ]; then return; fi
+  if [ ! -e __STARTED_FILE__ ]; then cause='__NEVER_STARTED__'$'\n'$cause; fi
+  printf '%s\n' "$cause" > __TERMINATION_LOG__
+}
+# tee and grep handle the volume of the log; only a few lines reach the slow loop above.
+events='CRITICAL \(|received, aborting|initializing services|service ready|'$rejections
+exec 3> >(
+  trap '' TERM INT HUP
+  tee -p /dev/fd/4 4>&1 >&2 | grep -aE --line-buffered "WARNING \(|$events" | grep -aE --line-buffered -B1 "$events" | report
+)
+reporter=$!
+
+# A frozen process ignores every signal but KILL, so the time limits and keep_agent use that one.
+run_agent_for() { timeout -s KILL "$1" "${agent[@]}" "${@:2}" 2>&1; } 2>/dev/null
+keep_agent() {
+  trap 'kill -KILL $!; wait; exit 0' TERM
+  while kill -0 "$server"; do
+    "${agent[@]}" __WATCH__ "${order[@]}" 2>&1 &
+    wait $!
+    code=$?
+    # A server that has responded meanwhile may have accepted writes, so it keeps running.
+    if [[ $code == __START_AGAIN_CODE__ && -e $unanswered ]]; then trap '' TERM; kill -TERM "$server"; exit "$code"; fi
+    echo "aerospike-start: the agent has ended with the exit code $code, so it starts again"
+    sleep 1 &
+    wait $!
+  done
+} 2>/dev/null
+# The liveness probe spares the server while the file exists, so its removal must not depend on the
+# agent. The request waits until the server responds or ends. A closed connection is a response.
+await_response() {
+  trap '' PIPE
+  until exec 3<>"/dev/tcp/127.0.0.1/$__SERVICE_PORT_VARIABLE__"; do kill -0 "$server" && sleep 1 || return; done
+  printf '\2\1\0\0\0\0\0\7status\n' >&3
+  read -r -n 1 <&3
+  kill -0 "$server" && exec rm -f "$unanswered" __WAITING_FILE__
+} >/dev/null 2>&1
+# await_end PID: returns its exit code. A trapped signal interrupts wait.
+await_end() { while kill -0 "$1"; do wait "$1"; done; wait "$1"; } 2>/dev/null
+
+server='' is_stopping=''
+# shellcheck disable=SC2317,SC2329 # the trap calls it
+stop() {
+  [ -n "$server" ] || exit 143
+  is_stopping=1
+  [ -e "$unanswered" ] || ! kill -0 "$server" || run_agent_for __LAST_CHECK_SECONDS__ __LAST_CHECK__
+  kill -TERM "$server"
+} 2>/dev/null
+trap stop TERM INT
+trap 'kill -HUP "$server"' HUP
+# The subshell becomes the server. No other process inherits the locks, so they end with the server.
+run_server "$@" >&3 2>&3 3>&- &
+server=$!
+exec 3>&-
+keep_agent & keeper=$!
+await_response & asker=$!
+await_end "$server"
+code=$?
+kill "$keeper" "$asker" 2>/dev/null
+await_end "$asker"
+await_end "$keeper"
+request=$?
+if ((code == 0)); then run_agent_for __AFTER_SHUTDOWN_SECONDS__ __AFTER_SHUTDOWN__ "${order[@]}"; fi
+await_end "$reporter"
+# The container goes on, because the kubelet would delay its restart, and report a failure.
+if [[ $request == __START_AGAIN_CODE__ && ! $is_stopping ]]; then exec bash -c "$BASH_EXECUTION_STRING" "$0" "$@"; fi
+exit "$code"
