@@ -63,7 +63,7 @@ abstract class RefillCases {
 
   /** Responds to the info commands of the pod. */
   private static final class Node {
-    private final ServerSocket socket = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"));
+    private final ServerSocket socket = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
     private volatile int size = 2;
     private volatile String key = "B0B";
     private volatile boolean migrating;

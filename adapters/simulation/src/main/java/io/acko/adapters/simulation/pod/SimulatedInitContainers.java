@@ -8,6 +8,7 @@ import io.acko.adapters.simulation.kubernetes.PodFiles;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
+import io.acko.application.pod.TaskRun;
 import io.acko.application.pod.conf.PrepareConf;
 import io.acko.application.pod.conf.WriteConf;
 import io.acko.application.pod.refill.RunRefill;
@@ -32,6 +33,11 @@ import java.util.function.Function;
 /** Runs the use cases of the operator's init containers. Any other container succeeds at once. */
 public final class SimulatedInitContainers implements InitProcesses {
   private static final Duration MOUNT_RETRY = Duration.ofSeconds(2);
+
+  /** No timeout of the containers for the configuration and the volumes is nearly this long. */
+  private static final Duration LONG_WAIT = Duration.ofMinutes(5);
+
+  private static final Duration PAUSE_IN_LONG_WAIT = Duration.ofSeconds(10);
 
   /** The words before the arguments of an inline script: bash, -c, the script and its name. */
   private static final int SCRIPT_WORDS = 4;
@@ -58,13 +64,27 @@ public final class SimulatedInitContainers implements InitProcesses {
     String name = container.text("name").orElse("");
     Function<PodPorts, PodTask<InitResult>> job =
         switch (name) {
-          case ObjectNames.INIT_CONTAINER -> ports -> prepareConf(pod, ports);
-          case ObjectNames.VOLUMES_CONTAINER -> ports -> prepareVolumes(pod, container, ports);
-          case ObjectNames.WAIT_VOLUMES_CONTAINER -> AwaitStart::new;
+          case ObjectNames.INIT_CONTAINER -> ports -> thinnedOut(ports, prepareConf(pod, ports));
+          case ObjectNames.VOLUMES_CONTAINER ->
+              ports -> thinnedOut(ports, prepareVolumes(pod, container, ports));
+          case ObjectNames.WAIT_VOLUMES_CONTAINER ->
+              ports -> thinnedOut(ports, new AwaitStart(ports));
           case ObjectNames.REFILL_CONTAINER -> ports -> new RunRefill(ports, storage(container));
           default -> _ -> PodTask.of(InitResult.SUCCEEDED);
         };
     agents.run(pod, name, job, isAlive, result -> whenEnded.accept(exit(pod, result)));
+  }
+
+  /** A pod can wait for hours. Fewer steps keep that cheap, and delay its start by seconds. */
+  private static PodTask<InitResult> thinnedOut(PodPorts ports, PodTask<InitResult> job) {
+    TaskRun<InitResult> run = new TaskRun<>(job);
+    return () -> {
+      PodTask.Next<InitResult> next = run.step();
+      return next instanceof PodTask.Wait<InitResult>
+              && ports.clock().elapsed().compareTo(LONG_WAIT) > 0
+          ? new PodTask.Wait<>(PAUSE_IN_LONG_WAIT)
+          : next;
+    };
   }
 
   private PodTask<InitResult> prepareConf(StoredObject pod, PodPorts ports) {
