@@ -8,7 +8,6 @@ import io.acko.domain.pod.StoredNamespace;
 import io.acko.domain.pod.erasure.StorageHeader;
 import io.acko.domain.pod.surplus.SurplusProof;
 import io.acko.domain.pod.surplus.WitnessChoice;
-import io.acko.domain.pod.witness.NoteChange;
 import io.acko.domain.pod.witness.StoredWitness;
 import java.time.Duration;
 import java.util.Optional;
@@ -40,7 +39,7 @@ final class EndWitness implements PodTask<Boolean> {
   public Next<Boolean> step() {
     if (files.read(namespace).hasLateDeletes()) {
       if (!hasMemberOfOldCluster()) {
-        files.apply(namespace, new NoteChange.Each(StoredWitness.NONE));
+        files.apply(namespace, WitnessChoice.afterLateDeletes(ports.pod().name(), offer));
       } else if (ports.clock().elapsed().compareTo(deadline) < 0) {
         WaitingNote.write(ports);
         return new Wait<>(PAUSE);

@@ -38,6 +38,7 @@ public final class RunRefill implements PodTask<InitResult> {
   private final RefillStorage storage;
   private final EraseStorage eraser;
   private RefillWait wait;
+  private Optional<RefillCommand.Authorization> confirmed = Optional.empty();
   private String lastLine = "";
 
   public RunRefill(PodPorts ports, RefillStorage storage) {
@@ -49,6 +50,9 @@ public final class RunRefill implements PodTask<InitResult> {
 
   @Override
   public Next<InitResult> step() {
+    if (confirmed.isPresent()) {
+      return empty(confirmed.get());
+    }
     if (ports.files().exists(RefillOutcome.FILE)) {
       return ports
           .files()
@@ -66,7 +70,12 @@ public final class RunRefill implements PodTask<InitResult> {
         yield new Wait<>(RefillWait.PAUSE);
       }
       case RefillWait.Keep(String reason) -> end(reason);
-      case RefillWait.Empty(RefillCommand.Authorization authorization) -> empty(authorization);
+      case RefillWait.Empty(RefillCommand.Authorization authorization) -> {
+        // The questions can take seconds. If the pod was deleted meanwhile, it gets no further
+        // step.
+        confirmed = Optional.of(authorization);
+        yield new Wait<>(Duration.ZERO);
+      }
     };
   }
 

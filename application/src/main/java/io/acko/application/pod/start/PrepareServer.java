@@ -82,6 +82,7 @@ public final class PrepareServer implements PodTask<StartOrder> {
     files.delete(PersistedKey.EMPTIED_NAMESPACES.key());
     files.delete(PersistedKey.AWAITING_COPIES.key());
     files.delete(PersistedKey.MISSED_WRITES.key());
+    files.delete(PersistedKey.TIMEOUT_COUNTS.key());
     return discardSurplus.apply(ports);
   }
 

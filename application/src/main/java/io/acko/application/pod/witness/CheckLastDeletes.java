@@ -16,7 +16,7 @@ public final class CheckLastDeletes {
 
   public void run() {
     String saved = ports.files().read(PersistedKey.TIMEOUT_COUNTS.key()).orElse("");
-    OwnServer server = new OwnServer(ports);
+    OwnServer server = new OwnServer(ports, OwnServer.USUAL_TIMEOUT);
     for (StoredNamespace namespace : ports.ownConf().storedNamespaces()) {
       TimeoutCounts counts = TimeoutCounts.parse(namespace.name(), saved);
       server

@@ -34,6 +34,10 @@ public final class KeepWitness implements PodTask<Boolean> {
   private final OwnServer server;
   private final List<NamespaceKeeper> namespaces;
   private final Map<PersistedKey, String> noted = new TreeMap<>();
+
+  /** Whether an earlier agent has watched the same server. */
+  private final boolean isResumed;
+
   private ClusterSighting cluster = ClusterSighting.NONE;
   private WitnessAttempts attempts = WitnessAttempts.DUE;
   private Optional<String> flushedCluster = Optional.empty();
@@ -42,10 +46,12 @@ public final class KeepWitness implements PodTask<Boolean> {
 
   public KeepWitness(PodPorts ports) {
     this.ports = ports;
-    this.server = new OwnServer(ports);
+    this.server = new OwnServer(ports, OwnServer.USUAL_TIMEOUT);
+    Optional<String> counts = ports.files().read(PersistedKey.TIMEOUT_COUNTS.key());
+    this.isResumed = counts.isPresent();
     this.namespaces =
         ports.ownConf().storedNamespaces().stream()
-            .map(namespace -> new NamespaceKeeper(ports, namespace))
+            .map(namespace -> new NamespaceKeeper(ports, namespace, counts.orElse("")))
             .toList();
   }
 
@@ -92,9 +98,7 @@ public final class KeepWitness implements PodTask<Boolean> {
   }
 
   private String counts() {
-    return namespaces.stream()
-        .map(one -> one.lateDeletes().counts().text(one.namespace().name()))
-        .collect(Collectors.joining());
+    return namespaces.stream().map(NamespaceKeeper::savedCounts).collect(Collectors.joining());
   }
 
   /** Returns false if the server has not responded. */
@@ -114,7 +118,10 @@ public final class KeepWitness implements PodTask<Boolean> {
     Duration now = ports.clock().elapsed();
     namespaces.forEach(one -> one.onClusterChange(cluster, key, size.get(), now));
     if (key.isPresent()) {
-      cluster = cluster.joined(key.get(), size.get(), now);
+      cluster =
+          isResumed && cluster.equals(ClusterSighting.NONE)
+              ? ClusterSighting.resumed(key.get(), size.get())
+              : cluster.joined(key.get(), size.get(), now);
       attempts = WitnessAttempts.DUE;
     } else {
       cluster = cluster.lost(now);
@@ -135,10 +142,10 @@ public final class KeepWitness implements PodTask<Boolean> {
     if (keeper.onResponse(fields.get(), minimum, cluster, now)) {
       attempts = WitnessAttempts.DUE;
     }
-    if (keeper.lateDeletes().isInQuestion(now) && doAllMembersRespond()) {
+    if (keeper.isInQuestion(now) && doAllMembersRespond()) {
       keeper.onAllMembersResponded();
     }
-    return !keeper.lateDeletes().isInQuestion(now) && !keeper.lateDeletes().owesNote();
+    return keeper.isSettled(now);
   }
 
   private boolean doAllMembersRespond() {

@@ -19,6 +19,9 @@ import java.util.TreeSet;
 public final class MarkMissedWrites implements PodTask<Boolean> {
   private static final Duration PERIOD = Duration.ofSeconds(1);
 
+  /** A server that rejects writes is often slow. This is above the highest {@code info-max-ms}. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
   private final PodPorts ports;
   private final OwnServer server;
   private final Set<String> unmarked = new TreeSet<>();
@@ -28,7 +31,7 @@ public final class MarkMissedWrites implements PodTask<Boolean> {
 
   public MarkMissedWrites(PodPorts ports) {
     this.ports = ports;
-    this.server = new OwnServer(ports);
+    this.server = new OwnServer(ports, TIMEOUT);
     ports.ownConf().storedNamespaces().forEach(namespace -> unmarked.add(namespace.name()));
   }
 
@@ -45,20 +48,17 @@ public final class MarkMissedWrites implements PodTask<Boolean> {
     return isSettled ? new Idle<>(PERIOD) : new Wait<>(PERIOD);
   }
 
-  /** Returns false if the server has not responded. */
+  /** Returns false if the server must be asked again. */
   private boolean check(String namespace) {
     Optional<InfoFields> fields = server.ask("namespace/" + namespace).fields();
-    if (fields.isEmpty()) {
-      return false;
-    }
     String rejections = ports.files().read(PersistedKey.MISSED_WRITES.key()).orElse("");
-    if (MissedWrites.needsMark(namespace, fields.get(), rejections)) {
+    if (MissedWrites.needsMark(namespace, fields, rejections)) {
       due.add(namespace);
     }
     if (!due.contains(namespace)) {
-      return true;
+      return fields.isPresent();
     }
-    return server.ask(MissedWrites.markCommand(namespace)).text().isPresent()
+    return server.ask(MissedWrites.markCommand(namespace)).text().equals(Optional.of("ok"))
         && unmarked.remove(namespace);
   }
 }

@@ -6,6 +6,7 @@ import io.acko.domain.pod.StoredNamespace;
 import io.acko.domain.pod.witness.ClusterSighting;
 import io.acko.domain.pod.witness.LateDeleteWatch;
 import io.acko.domain.pod.witness.NoteChange;
+import io.acko.domain.pod.witness.TimeoutCounts;
 import io.acko.domain.pod.witness.WitnessRules;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,10 +16,14 @@ final class NamespaceKeeper {
   private final String pod;
   private final StoredNamespace namespace;
   private final WitnessFiles files;
-  private LateDeleteWatch lateDeletes = LateDeleteWatch.NEW;
+  private LateDeleteWatch lateDeletes;
+  private TimeoutCounts savedCounts;
+  private boolean isNoteMissing;
   private boolean canWriteAlone;
 
-  NamespaceKeeper(PodPorts ports, StoredNamespace namespace) {
+  NamespaceKeeper(PodPorts ports, StoredNamespace namespace, String countsFile) {
+    this.savedCounts = TimeoutCounts.parse(namespace.name(), countsFile);
+    this.lateDeletes = LateDeleteWatch.from(savedCounts);
     this.pod = ports.pod().name();
     this.namespace = namespace;
     this.files = new WitnessFiles(ports);
@@ -28,8 +33,18 @@ final class NamespaceKeeper {
     return namespace;
   }
 
-  LateDeleteWatch lateDeletes() {
-    return lateDeletes;
+  /** Returns this namespace's lines of the file with the counts. */
+  String savedCounts() {
+    return savedCounts.text(namespace.name());
+  }
+
+  boolean isInQuestion(Duration now) {
+    return lateDeletes.isInQuestion(now);
+  }
+
+  /** Returns whether nothing is left to do until the server reports something new. */
+  boolean isSettled(Duration now) {
+    return !isInQuestion(now) && !isNoteMissing;
   }
 
   /** Takes a change of the cluster. The key is empty and the size 0 if the server has none. */
@@ -56,7 +71,8 @@ final class NamespaceKeeper {
 
   private void take(LateDeleteWatch.Step step) {
     lateDeletes = step.next();
-    step.change().ifPresent(this::apply);
+    savedCounts = lateDeletes.countsToSave(savedCounts);
+    isNoteMissing = step.change().filter(change -> !files.apply(namespace, change)).isPresent();
   }
 
   private void apply(NoteChange change) {

@@ -11,20 +11,22 @@ import java.util.Optional;
  * have no room for a new one. After the server has closed it, the next question opens another.
  */
 final class OwnServer {
-  private static final Duration TIMEOUT = Duration.ofSeconds(4);
+  static final Duration USUAL_TIMEOUT = Duration.ofSeconds(4);
 
   private final PodPorts ports;
+  private final Duration timeout;
   private Optional<PodNetwork.Connection> connection = Optional.empty();
 
-  OwnServer(PodPorts ports) {
+  OwnServer(PodPorts ports, Duration timeout) {
+    this.timeout = timeout;
     this.ports = ports;
   }
 
   InfoReply ask(String command) {
     if (connection.isEmpty()) {
-      connection = Optional.of(ports.network().connect(ports.pod().ownServer(), TIMEOUT));
+      connection = Optional.of(ports.network().connect(ports.pod().ownServer(), timeout));
     }
-    InfoReply reply = connection.get().ask(command, TIMEOUT);
+    InfoReply reply = connection.get().ask(command, timeout);
     if (reply instanceof InfoReply.Closed) {
       close();
     }

@@ -16,12 +16,13 @@ public final class StorageHeader {
   private static final long MAGIC = 0x4349747275730322L;
   private static final int NAMESPACE_OFFSET = 12;
   private static final int VERSIONS_OFFSET = 4096;
+  private static final int VERSION_BYTES = 16;
   private static final int MAX_TEXT = 32;
   private static final long KEY_BITS = (1L << 48) - 1;
   private static final Pattern KEY = Pattern.compile("[1-9A-F][0-9A-F]{0,11}");
 
-  /** The bytes to read: one page, and the 4,096 partition versions of 16 bytes. */
-  public static final int LENGTH = VERSIONS_OFFSET + 4096 * 16;
+  /** The bytes to read: one page, and the 4,096 partition versions. */
+  public static final int LENGTH = VERSIONS_OFFSET + 4096 * VERSION_BYTES;
 
   private final byte[] bytes;
 
@@ -53,7 +54,7 @@ public final class StorageHeader {
       return false;
     }
     long key = Long.parseLong(clusterKey, 16);
-    return IntStream.iterate(VERSIONS_OFFSET, at -> at < LENGTH, at -> at + Long.BYTES)
+    return IntStream.iterate(VERSIONS_OFFSET, at -> at < LENGTH, at -> at + VERSION_BYTES)
         .anyMatch(at -> (longAt(at) & KEY_BITS) == key);
   }
 

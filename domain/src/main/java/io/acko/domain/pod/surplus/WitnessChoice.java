@@ -77,11 +77,20 @@ public record WitnessChoice(List<StoredWitness> witnesses, String reasonWithoutO
    */
   public static Optional<NoteChange> afterDecision(
       String pod, StoredNotes notes, Optional<StoredWitness> offer) {
-    StoredWitness next =
-        offer
-            .flatMap(StoredWitness::clusterKey)
-            .map(key -> StoredWitness.ending(pod, key))
-            .orElse(StoredWitness.NONE);
-    return notes.hasLateDeletes() ? Optional.empty() : Optional.of(new NoteChange.First(next));
+    return notes.hasLateDeletes()
+        ? Optional.empty()
+        : Optional.of(new NoteChange.First(ending(pod, offer)));
+  }
+
+  /** Ends a note of late deletes. No kill may leave the offer valid without that note. */
+  public static NoteChange afterLateDeletes(String pod, Optional<StoredWitness> offer) {
+    return new NoteChange.OnlyFirst(ending(pod, offer));
+  }
+
+  private static StoredWitness ending(String pod, Optional<StoredWitness> offer) {
+    return offer
+        .flatMap(StoredWitness::clusterKey)
+        .map(key -> StoredWitness.ending(pod, key))
+        .orElse(StoredWitness.NONE);
   }
 }

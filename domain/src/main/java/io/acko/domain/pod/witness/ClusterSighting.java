@@ -25,6 +25,11 @@ public record ClusterSighting(Optional<String> key, int size, Optional<Duration>
     return present.isPresent() && present.equals(key);
   }
 
+  /** Returns the first sighting of a restarted agent. It shows no change, so it excuses nothing. */
+  public static ClusterSighting resumed(String key, int size) {
+    return new ClusterSighting(Optional.of(key), size, Optional.empty());
+  }
+
   public ClusterSighting joined(String newKey, int newSize, Duration now) {
     return new ClusterSighting(Optional.of(newKey), newSize, Optional.of(now));
   }

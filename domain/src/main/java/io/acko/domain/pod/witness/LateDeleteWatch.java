@@ -13,13 +13,12 @@ import java.util.Optional;
  * that has missed them is filled again. A departure soon after the note therefore withdraws it.
  *
  * @param suspicion present while a departure could still explain the note
- * @param owesNote whether some file may still lack the note
+ * @param keepsNote whether each file must have the note. The watch then restores a missing one
  * @param isQuiet whether the last response showed no further late delete
  */
 public record LateDeleteWatch(
-    TimeoutCounts counts, Optional<Suspicion> suspicion, boolean owesNote, boolean isQuiet) {
-  public static final LateDeleteWatch NEW =
-      new LateDeleteWatch(TimeoutCounts.NONE, Optional.empty(), false, true);
+    TimeoutCounts counts, Optional<Suspicion> suspicion, boolean keepsNote, boolean isQuiet) {
+  public static final LateDeleteWatch NEW = from(TimeoutCounts.NONE);
 
   /**
    * A note that may still be withdrawn.
@@ -32,6 +31,19 @@ public record LateDeleteWatch(
   /** The next state, and what to write. */
   public record Step(LateDeleteWatch next, Optional<NoteChange> change) {}
 
+  /** Returns a watch that continues with the counts that an earlier one has saved. */
+  public static LateDeleteWatch from(TimeoutCounts saved) {
+    return new LateDeleteWatch(saved, Optional.empty(), false, true);
+  }
+
+  /**
+   * Returns the counts to save for {@link #atStop} and for a restarted agent. They do not advance
+   * while there is a note, so both write that note again if it is missing.
+   */
+  public TimeoutCounts countsToSave(TimeoutCounts saved) {
+    return keepsNote ? saved : counts;
+  }
+
   /** Takes a response to {@code namespace/NAME}. */
   public Step onResponse(
       String pod, InfoFields fields, StoredNotes notes, ClusterSighting cluster, Duration now) {
@@ -40,12 +52,12 @@ public record LateDeleteWatch(
         comparison.showsLateDelete()
             && !ClusterSighting.isRecent(cluster.changedAt(), now)
             && !notes.hasLateDeletes();
-    boolean writes = isNew || (owesNote && !notes.hasLateDeletesBesideEachFile());
+    boolean writes = isNew || (keepsNote && !notes.hasLateDeletesBesideEachFile());
     return new Step(
         new LateDeleteWatch(
             comparison.counts(),
             isNew ? Optional.of(new Suspicion(now, notes.first(), false)) : suspicion,
-            writes,
+            keepsNote || isNew,
             !comparison.showsLateDelete()),
         writes
             ? Optional.of(
@@ -77,7 +89,7 @@ public record LateDeleteWatch(
                     && newSize <= old.size()
                     && !(newSize == 0 && one.wasConnected()));
     return new Step(
-        new LateDeleteWatch(counts, Optional.empty(), owesNote && explained.isEmpty(), isQuiet),
+        new LateDeleteWatch(counts, Optional.empty(), keepsNote && explained.isEmpty(), isQuiet),
         explained.map(one -> new NoteChange.OnlyFirst(one.before())));
   }
 
@@ -93,6 +105,6 @@ public record LateDeleteWatch(
   }
 
   private LateDeleteWatch withSuspicion(Optional<Suspicion> next) {
-    return new LateDeleteWatch(counts, next, owesNote, isQuiet);
+    return new LateDeleteWatch(counts, next, keepsNote, isQuiet);
   }
 }

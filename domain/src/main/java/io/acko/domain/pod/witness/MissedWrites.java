@@ -3,6 +3,7 @@ package io.acko.domain.pod.witness;
 import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedStorageUsage;
+import java.util.Optional;
 import java.util.StringTokenizer;
 import java.util.stream.LongStream;
 
@@ -34,11 +35,13 @@ public final class MissedWrites {
   /**
    * Returns whether a server needs the mark in a namespace.
    *
-   * @param fields the response to {@code namespace/NAME}
+   * @param fields the response to {@code namespace/NAME}, if there is one
    * @param rejections the warnings about rejected writes that the server has logged
    */
-  public static boolean needsMark(String namespace, InfoFields fields, String rejections) {
-    return isLogged(namespace, rejections) || isNearRejection(fields);
+  public static boolean needsMark(
+      String namespace, Optional<InfoFields> fields, String rejections) {
+    return isLogged(namespace, rejections)
+        || fields.filter(MissedWrites::isNearRejection).isPresent();
   }
 
   /** Most of these warnings name their namespace. */

@@ -25,7 +25,7 @@ class ErasureRuleTest {
   private static StorageHeader header(String namespace, long key) {
     ByteBuffer bytes = ByteBuffer.allocate(StorageHeader.LENGTH).order(ByteOrder.LITTLE_ENDIAN);
     bytes.putLong(0, 0x4349747275730322L).put(12, namespace.getBytes(StandardCharsets.UTF_8));
-    return new StorageHeader(bytes.putLong(StorageHeader.LENGTH - 8, key | 1L << 61).array());
+    return new StorageHeader(bytes.putLong(StorageHeader.LENGTH - 16, key | 1L << 61).array());
   }
 
   private static StorageHeader text(String text) {
@@ -46,7 +46,8 @@ class ErasureRuleTest {
 
   /** Puts a flawless file before the candidate. */
   private static String decide(ErasureRule.Origin origin, ErasureRule.Candidate candidate) {
-    StoredFile flawless = new StoredFile("/first", StorageKind.FILE, Optional.of(1L), Optional.of(OWN));
+    StoredFile flawless =
+        new StoredFile("/first", StorageKind.FILE, Optional.of(1L), Optional.of(OWN));
     var first = new ErasureRule.Candidate("test", flawless, true, HELD, false);
     return switch (ErasureRule.decide(List.of(first, candidate), origin)) {
       case ErasureRule.Refused(String reason) -> reason;

@@ -63,6 +63,8 @@ class WitnessChoiceTest {
     assertThat(WitnessChoice.of(notes, OFFER, false))
         .isEqualTo(new WitnessChoice(List.of(), ErasureRule.LATE_DELETE));
     assertThat(WitnessChoice.afterDecision(POD, notes, OFFER)).isEmpty();
+    assertThat(WitnessChoice.afterLateDeletes(POD, OFFER))
+        .isEqualTo(new NoteChange.OnlyFirst(new StoredWitness("demo-0-1 A0")));
   }
 
   @Test

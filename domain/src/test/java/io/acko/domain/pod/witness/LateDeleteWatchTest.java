@@ -64,7 +64,8 @@ class LateDeleteWatchTest {
     assertThat(again.change()).contains(WRITE_NOTE);
     LateDeleteWatch.Step done = respond(again.next(), "client_delete_timeout=2", 202, NOTE, NOTE);
     assertThat(done.change()).isEmpty();
-    assertThat(done.next().owesNote()).isFalse();
+    assertThat(respond(done.next(), "client_delete_timeout=2", 300, WITNESS).change())
+        .contains(WRITE_NOTE);
     assertThat(done.next().suspicion()).isEqualTo(suspicious().suspicion());
   }
 
@@ -88,7 +89,8 @@ class LateDeleteWatchTest {
         .isEqualTo(
             Optional.of(new NoteChange.OnlyFirst(new StoredWitness(WITNESS)))
                 .filter(_ -> isWithdrawn));
-    assertThat(step.next().owesNote()).isEqualTo(!isWithdrawn);
+    assertThat(step.next().countsToSave(TimeoutCounts.NONE))
+        .isEqualTo(isWithdrawn ? watch.counts() : TimeoutCounts.NONE);
     assertThat(step.next().isInQuestion(at(second))).isFalse();
   }
 
@@ -99,7 +101,7 @@ class LateDeleteWatchTest {
     LateDeleteWatch.Step step =
         quiet.afterAllMembersResponded().onClusterChange(CLUSTER, 2, at(202));
     assertThat(step.change()).isEmpty();
-    assertThat(step.next().owesNote()).isFalse();
+    assertThat(step.next().keepsNote()).isTrue();
   }
 
   @ParameterizedTest
@@ -110,6 +112,20 @@ class LateDeleteWatchTest {
         .isEqualTo(
             Optional.of(new NoteChange.Each(new StoredWitness("demo-0-1 0 late-deletes")))
                 .filter(_ -> isNoted));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false", "2, true"})
+  void restartedAgentNotesTheTimeoutsThatItHasMissed(int timeouts, boolean isNoted) {
+    LateDeleteWatch.Step step =
+        LateDeleteWatch.from(suspicious().counts())
+            .onResponse(
+                POD,
+                Responses.fields("a_delete_timeout=" + timeouts),
+                Responses.notes(WITNESS),
+                ClusterSighting.resumed("A0", 3),
+                at(0));
+    assertThat(step.change()).isEqualTo(Optional.of(WRITE_NOTE).filter(_ -> isNoted));
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.acko.domain.pod.witness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.pod.Responses;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,7 +20,8 @@ class MissedWritesTest {
           true,  f[0].write_q=64;f[0].shadow_write_q=64
           """)
   void serverNearARejectionNeedsTheMark(boolean expected, String fields) {
-    assertThat(MissedWrites.needsMark("test", Responses.fields(fields), "")).isEqualTo(expected);
+    assertThat(MissedWrites.needsMark("test", Optional.of(Responses.fields(fields)), ""))
+        .isEqualTo(expected);
   }
 
   @ParameterizedTest
@@ -29,7 +31,7 @@ class MissedWritesTest {
     "true, arenax alloc failed"
   })
   void loggedRejectionCountsUnlessItNamesAnotherNamespace(boolean expected, String line) {
-    assertThat(MissedWrites.needsMark("test", Responses.fields("a=1"), "{b} c\n" + line + "\n"))
+    assertThat(MissedWrites.needsMark("test", Optional.empty(), "{b} c\n" + line + "\n"))
         .isEqualTo(expected);
   }
 

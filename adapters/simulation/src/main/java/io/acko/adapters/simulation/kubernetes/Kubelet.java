@@ -71,7 +71,7 @@ final class Kubelet implements StoreChange.Listener {
     this.random = engine.seed().stream("kubelet");
   }
 
-  void setReachabilityCheck(Predicate<StoredObject> check) {
+  void delayInitContainersUnless(Predicate<StoredObject> check) {
     mayInitialize = check;
   }
 

@@ -110,8 +110,8 @@ public final class SimulatedKubernetes {
   }
 
   /** Delays the init containers of a new pod for as long as the check is false. */
-  public void setReachabilityCheck(Predicate<StoredObject> check) {
-    kubelet.setReachabilityCheck(check);
+  public void delayInitContainersUnless(Predicate<StoredObject> check) {
+    kubelet.delayInitContainersUnless(check);
   }
 
   /** Sets what the readiness probe requires of a newly started server. */

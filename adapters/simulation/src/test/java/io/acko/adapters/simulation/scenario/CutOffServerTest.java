@@ -172,7 +172,7 @@ class CutOffServerTest {
   }
 
   private void start(int size) {
-    env.kubernetes().setReachabilityCheck(pod -> !delayed.contains(pod.key().name()));
+    env.kubernetes().delayInitContainersUnless(pod -> !delayed.contains(pod.key().name()));
     // With Keep, the operator does not restart the server that is cut off.
     cluster.spec().pvcs(true).keep(true).size(size).gracePeriodSeconds(10);
     cluster.start().advance(A_WHILE);

@@ -533,7 +533,7 @@ class IncompleteClusterTest {
   }
 
   private void start(int size) {
-    env.kubernetes().setReachabilityCheck(pod -> !delayed.contains(pod.key().name()));
+    env.kubernetes().delayInitContainersUnless(pod -> !delayed.contains(pod.key().name()));
     cluster.spec().pvcs(true).size(size).gracePeriodSeconds(10);
     cluster.start();
     accounts.run();

@@ -245,7 +245,10 @@ class NewlyStoredNamespaceTest {
   }
 
   private void begin(Edit edit) {
-    cluster.env().kubernetes().setReachabilityCheck(pod -> !delayed.contains(pod.key().name()));
+    cluster
+        .env()
+        .kubernetes()
+        .delayInitContainersUnless(pod -> !delayed.contains(pod.key().name()));
     JsonObject stored = cluster.spec().pvcs(true).size(size).namespaces(NAMESPACES).build();
     cluster.spec().override(with(stored, edit.test, edit.other));
     cluster.start();

@@ -125,7 +125,7 @@ class StartScriptCasesTest {
     OwnConf copied =
         new InitialConf(cluster.env().kubernetes().store(), pod()).ofNewPod().orElseThrow();
     // The other pods do not return from a restart, so the operator never restarts this one.
-    cluster.env().kubernetes().setReachabilityCheck(pod -> pod.isPreflightPod());
+    cluster.env().kubernetes().delayInitContainersUnless(pod -> pod.isPreflightPod());
     cluster.edit(it -> it.override(edited(spec, section, Doc.of("{" + edit + "}"))));
     cluster.advance(Duration.ofMinutes(2)).stopOperator();
 
@@ -174,7 +174,7 @@ class StartScriptCasesTest {
       cluster.advance(Duration.ofMinutes(3));
     }
     cluster.stopOperator();
-    cluster.env().kubernetes().setReachabilityCheck(_ -> false);
+    cluster.env().kubernetes().delayInitContainersUnless(_ -> false);
     cluster.deletePod("demo-0-1").deletePod("demo-0-2").advance(Duration.ofMinutes(8));
 
     assertThat(cluster.env().aerospike().server(pod().key()).filter(Server::isRunning).isPresent())
@@ -211,14 +211,14 @@ class StartScriptCasesTest {
 
   private Outcome runModel(Optional<String> emptied) {
     SimulationEnvironment env = cluster.env();
-    env.kubernetes().setReachabilityCheck(_ -> false);
+    env.kubernetes().delayInitContainersUnless(_ -> false);
     cluster.pods().forEach(pod -> cluster.deletePod(pod.name()));
     cluster.await(() -> env.aerospike().mesh().running().isEmpty());
     emptied
         .map(volume -> pod().key().sibling(Kinds.PVC, volume + "-" + POD))
         .flatMap(env.kubernetes().store()::get)
         .ifPresent(pvc -> env.aerospike().mesh().wipe(pvc.uid().text()));
-    env.kubernetes().setReachabilityCheck(pod -> pod.key().name().equals(POD));
+    env.kubernetes().delayInitContainersUnless(pod -> pod.key().name().equals(POD));
     cluster.advance(Duration.ofMinutes(3));
     return new Outcome(
         pod().pod().lastTermination().map(end -> end.message()),

@@ -35,7 +35,7 @@ class WaitingServerTest {
 
   @BeforeEach
   void start() {
-    env.kubernetes().setReachabilityCheck(pod -> !delayed.contains(pod.key().name()));
+    env.kubernetes().delayInitContainersUnless(pod -> !delayed.contains(pod.key().name()));
     cluster.spec().image("aerospike:ce-8.2.0.0").pvcs(true).gracePeriodSeconds(10);
     cluster.start().writeRecords(100).advance(Duration.ofMinutes(2));
   }
