@@ -12,6 +12,7 @@ import io.acko.application.pod.witness.MarkMissedWrites;
 import io.acko.application.pod.witness.RecordWitness;
 import io.acko.domain.pod.PodPaths;
 import io.acko.domain.pod.witness.ClusterSighting;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@link DiscardSurplus} and the use cases of the witness on the real ports. */
 @EnabledOnOs(OS.LINUX)
@@ -55,6 +58,20 @@ class SurplusTest extends SurplusCases {
 
     assertThat(job.steps(2)).contains(List.of());
     assertThat(directory.resolve("test.dat")).isNotEmptyFile();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, false", "4, true"})
+  void restartedAgentNotesATimeoutFromWhileItWasAway(int timeouts, boolean isNoted)
+      throws Exception {
+    nodes.getFirst().set("client_delete_timeout=3");
+    startWatch().awaitRounds(2);
+    nodes.getFirst().set("client_delete_timeout=" + timeouts);
+
+    startWatch().awaitRounds(1);
+
+    assertThat(Files.readString(directory.resolve(WITNESS)).contains("late-deletes"))
+        .isEqualTo(isNoted);
   }
 
   @Override
