@@ -1,5 +1,6 @@
 package io.acko.domain.pod;
 
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.spec.ObjectNames;
 
@@ -9,10 +10,10 @@ public final class PodPaths {
   public static final String CONFIG_MAP = "/configmap/";
 
   /** The present configuration of the pod's rack, with placeholders. */
-  public static final String RACK_CONF = CONFIG_MAP + "aerospike.conf";
+  public static final String RACK_CONF = CONFIG_MAP + PersistedKey.AEROSPIKE_CONF.key();
 
   /** The configuration of the pod's own server. It outlives the container, but not the pod. */
-  public static final String OWN_CONF = "/etc/aerospike/aerospike.conf";
+  public static final String OWN_CONF = "/etc/aerospike/" + PersistedKey.AEROSPIKE_CONF.key();
 
   /** The name of the file with the pod's {@code AppliedSettings}. */
   public static final String APPLIED_SETTINGS_NAME = "applied-settings";

@@ -2,6 +2,7 @@ package io.acko.domain.pod.start;
 
 import io.acko.domain.aerospike.config.ConflictResolution;
 import io.acko.domain.aerospike.info.CommitLevel;
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.pod.ConfLines;
@@ -54,7 +55,7 @@ public record StartSettings(
     return new StartSettings(
         isForThisFile ? AppliedSettings.settingsIn(lines) : List.of(),
         configMap
-            .apply("aerospike.conf")
+            .apply(PersistedKey.AEROSPIKE_CONF.key())
             .map(conf -> ClusterSettings.of(ConfLines.of(conf), MemberEntries.of(configMap), pod)),
         MemberEntries.linesOf(configMap.apply(StartupFiles.COMMIT_ALL_NAMESPACES).orElse("")),
         MemberEntries.linesOf(configMap.apply(StartupFiles.BY_TIME_NAMESPACES).orElse("")));

@@ -14,8 +14,17 @@ import java.util.Optional;
  * The devices and the locks of data files, at the paths of {@link SimulatedVolumes}. It supports
  * only what the erasure of a whole volume needs, and every other change fails.
  */
-record WholeVolumeStorage(SimulatedVolumes volumes, Mesh mesh, PodServers servers)
-    implements DataStorage {
+final class WholeVolumeStorage implements DataStorage {
+  private final SimulatedVolumes volumes;
+  private final Mesh mesh;
+  private final PodServers servers;
+
+  WholeVolumeStorage(SimulatedVolumes volumes, Mesh mesh, PodServers servers) {
+    this.volumes = volumes;
+    this.mesh = mesh;
+    this.servers = servers;
+  }
+
   @Override
   public StorageKind kind(String path) {
     return volumes.isDevice(path) ? StorageKind.DEVICE : StorageKind.ABSENT;
