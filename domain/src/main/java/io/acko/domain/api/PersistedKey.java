@@ -712,6 +712,13 @@ public enum PersistedKey {
       Writer.SERVER_CONTAINER,
       "The suffix of a file that lists the other servers of the last stable cluster. The pod "
           + "needs it to start empty. A raw device has it in the last 4 KiB of its header."),
+  UNWATCHED_DATA_FILE(
+      Kind.POD_FILE,
+      ".acko-unwatched",
+      "the directory of a data file",
+      Writer.SERVER_CONTAINER,
+      "The suffix of a file that has a text while a pod's Java agent does not watch its server. The "
+          + "pod then keeps its records. A raw device has it in the last 512 bytes of its header."),
   EMPTIED_DATA_FILE(
       Kind.POD_FILE,
       ".acko-emptied",

@@ -6,6 +6,7 @@ import io.acko.domain.observation.StartFailures;
 import io.acko.domain.pod.AgentCommand;
 import io.acko.domain.pod.PodPaths;
 import io.acko.domain.pod.start.OrderLines;
+import io.acko.domain.pod.witness.UnwatchedMark;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -16,7 +17,8 @@ import java.util.stream.Collectors;
  * writes the cause of a server failure to the termination message, which {@link PodProblem} parses.
  *
  * <p>The script makes no decision about data. If the agent cannot prepare a start, no server
- * starts. After that, an agent that ends is started again, and the server keeps running.
+ * starts. After that, an agent that ends or freezes is replaced, and the server keeps running.
+ * Meanwhile its files have the {@link UnwatchedMark}.
  */
 public final class SupervisorScript {
   /** The longest time by which the agent delays the server's SIGTERM. */
@@ -24,6 +26,9 @@ public final class SupervisorScript {
 
   /** If the agent needs longer to record a shutdown, the next start takes it for a crash. */
   private static final Duration AFTER_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
+
+  /** A silent agent is replaced after this time. With a low CPU limit, a JVM starts slowly. */
+  private static final Duration FROZEN_TIMEOUT = Duration.ofMinutes(1);
 
   // The kubelet rewrites "$$" and "$(NAME)" in a command, so the script must contain neither.
   private static final ShellScript SCRIPT =
@@ -49,6 +54,12 @@ public final class SupervisorScript {
             Map.entry("START_AGAIN_CODE", AgentCommand.START_AGAIN_CODE),
             Map.entry("START_ORDER", OrderLines.START),
             Map.entry("END_ORDER", OrderLines.END),
+            Map.entry("LOCK_LINE", OrderLines.LOCK),
+            Map.entry("MARK_LINE", OrderLines.MARK),
+            Map.entry("MARK_BYTES", UnwatchedMark.BLOCK_BYTES),
+            Map.entry("UNWATCHED", UnwatchedMark.SET),
+            Map.entry("SILENCE_SECONDS", UnwatchedMark.SILENCE.toSeconds()),
+            Map.entry("MAX_SILENCES", FROZEN_TIMEOUT.dividedBy(UnwatchedMark.SILENCE)),
             Map.entry("SERVICE_PORT_VARIABLE", MigrationAgent.PORT_VARIABLE),
             Map.entry("UNANSWERED_FILE", PersistedKey.UNANSWERED.key()),
             Map.entry("WAITING_FILE", PersistedKey.AWAITING_COPIES.key()),

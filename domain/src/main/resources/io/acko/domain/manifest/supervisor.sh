@@ -14,7 +14,8 @@ wait $! || { echo "aerospike-start: the agent has failed with the exit code $?, 
 
 __LOCK_FUNCTION__
 run_server() {
-  for path in "${order[@]:3}"; do
+  for line in "${order[@]:3}"; do
+    [[ $line == '__LOCK_LINE__ '* ]] && path=${line#* } || continue
     lock_data_file "$path" || { echo "__FILE_IN_USE__ $path"; exit 1; }
   done
   exec "$@" --config-file "${order[1]}"
@@ -55,19 +56,37 @@ reporter=$!
 
 # A frozen process ignores every signal but KILL, so the time limits and keep_agent use that one.
 run_agent_for() { timeout -s KILL "$1" "${agent[@]}" "${@:2}" 2>&1; } 2>/dev/null
+# The agent reports the text of its mark once a second. A device is written only after the server has
+# responded, and so has accepted its header.
+mark=''
+store_mark() {
+  [[ $1 != "$mark" && ! -e $unanswered ]] || return 0
+  mark=$1
+  for line in "${order[@]:3}"; do
+    [[ $line =~ ^__MARK_LINE__\ ([0-9]+)\ (.+)$ ]] || continue
+    printf '%s\0' "$1" | dd of="${BASH_REMATCH[2]}" seek="${BASH_REMATCH[1]}" bs=__MARK_BYTES__ \
+      iflag=fullblock conv=sync,notrunc,fsync status=none || mark=unknown
+  done
+}
 keep_agent() {
   trap 'kill -KILL $!; wait; exit 0' TERM
   while kill -0 "$server"; do
-    "${agent[@]}" __WATCH__ "${order[@]}" 2>&1 &
+    exec 4< <(exec "${agent[@]}" __WATCH__ "${order[@]}" 2>&5)
+    for ((silences = 0; silences < __MAX_SILENCES__; silences++)); do
+      if read -r -t __SILENCE_SECONDS__ -u 4 state; then silences=-1; elif (($? > 128)); then state=__UNWATCHED__; else break; fi
+      store_mark "$state"
+    done
+    kill -KILL $!
     wait $!
     code=$?
     # A server that has responded meanwhile may have accepted writes, so it keeps running.
     if [[ $code == __START_AGAIN_CODE__ && -e $unanswered ]]; then trap '' TERM; kill -TERM "$server"; exit "$code"; fi
+    ! kill -0 "$server" || store_mark __UNWATCHED__
     echo "aerospike-start: the agent has ended with the exit code $code, so it starts again"
     sleep 1 &
     wait $!
   done
-} 2>/dev/null
+} 5>&1 2>/dev/null
 # The liveness probe spares the server while the file exists, so its removal must not depend on the
 # agent. The request waits until the server responds or ends. A closed connection is a response.
 await_response() {

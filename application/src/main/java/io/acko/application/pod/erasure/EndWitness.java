@@ -3,6 +3,7 @@ package io.acko.application.pod.erasure;
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
 import io.acko.application.pod.witness.MemberQuery;
+import io.acko.application.pod.witness.UnwatchedMarks;
 import io.acko.application.pod.witness.WitnessFiles;
 import io.acko.domain.pod.StoredNamespace;
 import io.acko.domain.pod.erasure.StorageHeader;
@@ -16,7 +17,8 @@ import java.util.Optional;
  * Ends the witness of a namespace once the pod has decided, so that it serves only one start.
  *
  * <p>A note of late deletes ends only when the others have dropped the pod's last server. A server
- * that returns before that sends them none of its records.
+ * that returns before that sends them none of its records. An unwatched server may have had late
+ * deletes too.
  */
 final class EndWitness implements PodTask<Boolean> {
   private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -37,7 +39,9 @@ final class EndWitness implements PodTask<Boolean> {
 
   @Override
   public Next<Boolean> step() {
-    if (files.read(namespace).hasLateDeletes()) {
+    UnwatchedMarks marks = new UnwatchedMarks(ports);
+    if (files.read(namespace).hasLateDeletes()
+        || namespace.paths().stream().anyMatch(marks::isSet)) {
       if (!hasMemberOfOldCluster()) {
         files.apply(namespace, WitnessChoice.afterLateDeletes(ports.pod().name(), offer));
       } else if (ports.clock().elapsed().compareTo(deadline) < 0) {
@@ -45,8 +49,13 @@ final class EndWitness implements PodTask<Boolean> {
         return new Wait<>(PAUSE);
       }
     }
-    WitnessChoice.afterDecision(ports.pod().name(), files.read(namespace), offer)
-        .ifPresent(change -> files.apply(namespace, change));
+    boolean hasEnded =
+        WitnessChoice.afterDecision(ports.pod().name(), files.read(namespace), offer)
+            .map(change -> files.apply(namespace, change))
+            .orElse(true);
+    if (hasEnded) {
+      marks.remove(namespace);
+    }
     return new Done<>(true);
   }
 

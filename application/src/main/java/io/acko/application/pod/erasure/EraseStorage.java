@@ -1,6 +1,7 @@
 package io.acko.application.pod.erasure;
 
 import io.acko.application.pod.PodPorts;
+import io.acko.application.pod.witness.UnwatchedMarks;
 import io.acko.application.pod.witness.WitnessFiles;
 import io.acko.application.port.pod.DataStorage;
 import io.acko.domain.pod.LockResult;
@@ -53,11 +54,16 @@ public final class EraseStorage {
     Optional<LockResult> lock =
         storage.kind(path) == StorageKind.FILE ? Optional.of(storage.lock(path)) : Optional.empty();
     return new ErasureRule.Candidate(
-        namespace,
-        inspect(path),
-        storage.isWritable(path),
-        lock,
-        witnesses.read(path).notesLateDeletes());
+        namespace, inspect(path), storage.isWritable(path), lock, doubt(path));
+  }
+
+  private ErasureRule.Doubt doubt(String path) {
+    if (witnesses.read(path).notesLateDeletes()) {
+      return ErasureRule.Doubt.LATE_DELETE;
+    }
+    return new UnwatchedMarks(ports).isSet(path)
+        ? ErasureRule.Doubt.UNWATCHED
+        : ErasureRule.Doubt.NONE;
   }
 
   /** Makes the records unreadable for a server, which takes a moment. Returns false on an error. */

@@ -2,6 +2,7 @@ package io.acko.application.pod.start;
 
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
+import io.acko.application.pod.witness.UnwatchedMarks;
 import io.acko.application.port.pod.TextFiles;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.pod.PodPaths;
@@ -104,6 +105,7 @@ public final class PrepareServer implements PodTask<StartOrder> {
     return new StartOrder.StartServer(
         writeEmptiedConf(emptied) ? StartSettings.EMPTIED_CONF : PodPaths.OWN_CONF,
         ContainerRun.filesToLock(ports.ownConf()),
+        new UnwatchedMarks(ports).places(),
         settings.cluster().orElse(ClusterSettings.NONE),
         StartOrder.Fill.of(isUnfilled, markedForCrash));
   }

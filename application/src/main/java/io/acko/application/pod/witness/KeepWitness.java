@@ -43,6 +43,7 @@ public final class KeepWitness implements PodTask<Boolean> {
   private Optional<String> flushedCluster = Optional.empty();
   private Optional<Duration> flushAt = Optional.empty();
   private boolean hasResponded;
+  private volatile boolean isWatching;
 
   public KeepWitness(PodPorts ports) {
     this.ports = ports;
@@ -53,6 +54,14 @@ public final class KeepWitness implements PodTask<Boolean> {
         ports.ownConf().storedNamespaces().stream()
             .map(namespace -> new NamespaceKeeper(ports, namespace, counts.orElse("")))
             .toList();
+  }
+
+  /**
+   * Returns whether the task has brought the notes up to date once. Any thread may call this. A
+   * server that hangs later does not change it, because such a server acknowledges no write.
+   */
+  public boolean isWatching() {
+    return isWatching;
   }
 
   @Override
@@ -77,6 +86,9 @@ public final class KeepWitness implements PodTask<Boolean> {
     boolean isSettled = true;
     for (NamespaceKeeper namespace : namespaces) {
       isSettled &= checkWrites(namespace, minimum.get());
+    }
+    if (isSettled) {
+      isWatching = true;
     }
     note(PersistedKey.TIMEOUT_COUNTS, counts());
     isSettled &= actOnStability(minimum.get());

@@ -29,6 +29,14 @@ public final class ErasureRule {
     record Repair() implements Origin {}
   }
 
+  /** What the pod has noted with a file about records that the other servers may lack. */
+  public enum Doubt {
+    NONE,
+    LATE_DELETE,
+    /** No agent watched the last server at its end, so the pod's notes may be outdated. */
+    UNWATCHED
+  }
+
   /**
    * A file or device that is to be erased.
    *
@@ -40,7 +48,7 @@ public final class ErasureRule {
       StoredFile file,
       boolean isWritable,
       Optional<LockResult> lock,
-      boolean notesLateDeletes) {}
+      Doubt doubt) {}
 
   /** The result of the rule. */
   public sealed interface Verdict {}
@@ -102,8 +110,10 @@ public final class ErasureRule {
       return Optional.of(file.path() + " belongs to another namespace");
     }
     // No server can load the records of a broken pod, so to keep them would protect nothing.
-    return origin instanceof Origin.Cluster && candidate.notesLateDeletes()
-        ? Optional.of(LATE_DELETE)
-        : Optional.empty();
+    return switch (origin instanceof Origin.Repair ? Doubt.NONE : candidate.doubt()) {
+      case NONE -> Optional.empty();
+      case LATE_DELETE -> Optional.of(LATE_DELETE);
+      case UNWATCHED -> Optional.of("the pod's agent did not watch the last server until its end");
+    };
   }
 }

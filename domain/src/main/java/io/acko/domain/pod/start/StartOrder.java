@@ -1,5 +1,6 @@
 package io.acko.domain.pod.start;
 
+import io.acko.domain.pod.witness.UnwatchedMark;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,12 +15,19 @@ public sealed interface StartOrder {
    *
    * @param confFile the path of the server's configuration
    * @param filesToLock the data files whose locks the server holds until it ends
+   * @param marks where to note that no agent watches the server
    * @param settings the settings in that configuration that can keep the server out of a cluster
    */
-  record StartServer(String confFile, List<String> filesToLock, ClusterSettings settings, Fill fill)
+  record StartServer(
+      String confFile,
+      List<String> filesToLock,
+      List<UnwatchedMark> marks,
+      ClusterSettings settings,
+      Fill fill)
       implements StartOrder {
     public StartServer {
       filesToLock = List.copyOf(filesToLock);
+      marks = List.copyOf(marks);
     }
   }
 

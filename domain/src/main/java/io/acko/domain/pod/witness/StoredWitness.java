@@ -27,7 +27,8 @@ public record StoredWitness(String text) {
    */
   public static final long DEVICE_OFFSET = 2047 * 4096L;
 
-  public static final int DEVICE_LENGTH = 4096;
+  /** The rest of that page is for the mark of an unwatched server. */
+  public static final int DEVICE_LENGTH = 3584;
 
   private static final String LATE_DELETES = " late-deletes";
   private static final Pattern BEGINNING = Pattern.compile("[^ ]+ ([0-9A-F]+)( [0-9])?");

@@ -41,14 +41,15 @@ class ErasureRuleTest {
   }
 
   private static String decide(ErasureRule.Origin origin, StoredFile file) {
-    return decide(origin, new ErasureRule.Candidate("test", file, true, HELD, false));
+    return decide(
+        origin, new ErasureRule.Candidate("test", file, true, HELD, ErasureRule.Doubt.NONE));
   }
 
   /** Puts a flawless file before the candidate. */
   private static String decide(ErasureRule.Origin origin, ErasureRule.Candidate candidate) {
     StoredFile flawless =
         new StoredFile("/first", StorageKind.FILE, Optional.of(1L), Optional.of(OWN));
-    var first = new ErasureRule.Candidate("test", flawless, true, HELD, false);
+    var first = new ErasureRule.Candidate("test", flawless, true, HELD, ErasureRule.Doubt.NONE);
     return switch (ErasureRule.decide(List.of(first, candidate), origin)) {
       case ErasureRule.Refused(String reason) -> reason;
       case ErasureRule.Permitted(List<StoredFile> files) -> "erases " + files.size();
@@ -56,7 +57,9 @@ class ErasureRuleTest {
   }
 
   private static String withLock(StorageKind kind, Optional<LockResult> lock) {
-    return decide(REPAIR, new ErasureRule.Candidate("test", stored(kind, OWN), true, lock, false));
+    return decide(
+        REPAIR,
+        new ErasureRule.Candidate("test", stored(kind, OWN), true, lock, ErasureRule.Doubt.NONE));
   }
 
   @Test
@@ -80,7 +83,7 @@ class ErasureRuleTest {
 
   @Test
   void keepsAFileThatIsNamedTwice() {
-    var twice = new ErasureRule.Candidate("test", file(OWN), true, HELD, false);
+    var twice = new ErasureRule.Candidate("test", file(OWN), true, HELD, ErasureRule.Doubt.NONE);
     assertThat(ErasureRule.decide(List.of(twice, twice), LEFT))
         .isEqualTo(new ErasureRule.Refused("the configuration names a file or device twice"));
   }
@@ -97,7 +100,10 @@ class ErasureRuleTest {
 
   @Test
   void keepsWhatItCannotWriteOrRead() {
-    assertThat(decide(LEFT, new ErasureRule.Candidate("test", file(OWN), false, HELD, false)))
+    assertThat(
+            decide(
+                LEFT,
+                new ErasureRule.Candidate("test", file(OWN), false, HELD, ErasureRule.Doubt.NONE)))
         .isEqualTo("/a is not writable");
     for (StorageKind kind : List.of(StorageKind.FILE, StorageKind.DEVICE, StorageKind.UNKNOWN)) {
       assertThat(decide(REPAIR, new StoredFile("/a", kind, Optional.empty(), Optional.empty())))
@@ -107,9 +113,18 @@ class ErasureRuleTest {
 
   @Test
   void lateDeleteKeepsRecordsThatAServerCanLoad() {
-    var noted = new ErasureRule.Candidate("test", file(OWN), true, HELD, true);
+    var noted =
+        new ErasureRule.Candidate("test", file(OWN), true, HELD, ErasureRule.Doubt.LATE_DELETE);
     assertThat(decide(LEFT, noted)).isEqualTo(ErasureRule.LATE_DELETE);
     assertThat(decide(REPAIR, noted)).isEqualTo("erases 2");
+  }
+
+  @Test
+  void unwatchedServerKeepsRecordsThatAServerCanLoad() {
+    var marked =
+        new ErasureRule.Candidate("test", file(OWN), true, HELD, ErasureRule.Doubt.UNWATCHED);
+    assertThat(decide(LEFT, marked)).contains("did not watch");
+    assertThat(decide(REPAIR, marked)).isEqualTo("erases 2");
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.acko.domain.pod.start;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.pod.witness.UnwatchedMark;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,12 +18,19 @@ class OrderLinesTest {
         new StartOrder.StartServer(
             "/conf",
             List.of("/a.dat", "/b.dat"),
+            List.of(new UnwatchedMark("/dev/a", 7)),
             new ClusterSettings(
                 new TreeMap<>(Map.of("a", "2", "b", "3")), Optional.of(4), /* isRaised= */ true),
             StartOrder.Fill.UNFILLED);
 
     assertThat(OrderLines.of(order))
-        .containsExactly("start", "/conf", "UNFILLED 4 true a=2 b=3", "/a.dat", "/b.dat");
+        .containsExactly(
+            "start",
+            "/conf",
+            "UNFILLED 4 true a=2 b=3",
+            "lock /a.dat",
+            "lock /b.dat",
+            "mark 7 /dev/a");
     assertThat(OrderLines.parse(OrderLines.of(order))).contains(order);
   }
 
@@ -30,7 +38,7 @@ class OrderLinesTest {
   void orderNeedsNeitherSettingsNorFiles() {
     StartOrder.StartServer order =
         new StartOrder.StartServer(
-            "/conf", List.of(), ClusterSettings.NONE, StartOrder.Fill.NOT_NEEDED);
+            "/conf", List.of(), List.of(), ClusterSettings.NONE, StartOrder.Fill.NOT_NEEDED);
 
     assertThat(OrderLines.parse(OrderLines.of(order))).contains(order);
   }

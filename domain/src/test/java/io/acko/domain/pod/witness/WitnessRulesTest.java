@@ -118,6 +118,14 @@ class WitnessRulesTest {
   }
 
   @Test
+  void markOfAnUnwatchedServerIsBesideAFileOrEndsTheHeaderOfADevice() {
+    assertThat(UnwatchedMark.of("/a", false)).isEqualTo(new UnwatchedMark("/a.acko-unwatched", 0));
+    assertThat(UnwatchedMark.of("/a", true).offset()).isEqualTo((8 << 20) - 512);
+    assertThat(UnwatchedMark.isSet(UnwatchedMark.report(false) + "\0")).isTrue();
+    assertThat(UnwatchedMark.isSet(UnwatchedMark.report(true) + "\0")).isFalse();
+  }
+
+  @Test
   void failingAttemptsBecomeRare() {
     assertThat(
             Stream.iterate(WitnessAttempts.DUE, WitnessAttempts::afterRound)

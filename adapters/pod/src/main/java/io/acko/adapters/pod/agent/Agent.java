@@ -34,7 +34,7 @@ final class Agent {
   /**
    * Creates the agent.
    *
-   * @param out gets the order for the supervisor, and nothing else
+   * @param out gets the order and the reports for the supervisor, and nothing else
    */
   Agent(Map<String, String> variables, Function<PodIdentity, PodPorts> portsOf, PrintStream out) {
     this.variables = Map.copyOf(variables);
@@ -68,7 +68,7 @@ final class Agent {
       case AWAIT_VOLUMES -> InitContainers.awaitVolumes(ports);
       case REFILL -> InitContainers.refill(ports, arguments);
       case PREPARE -> withServer(() -> Prepare.run(ports, out));
-      case WATCH -> withOrder(arguments, order -> Watch.run(ports, order));
+      case WATCH -> withOrder(arguments, order -> new Watch(ports, order, out).run());
       case LEAVE -> withServer(() -> Stop.leave(ports));
       case LAST_CHECK -> withServer(() -> Stop.lastCheck(ports));
       case AFTER_SHUTDOWN -> withOrder(arguments, order -> Stop.afterShutdown(ports, order));

@@ -1,7 +1,7 @@
 package io.acko.adapters.pod.agent;
 
-import io.acko.adapters.pod.RealTimeLoop;
 import io.acko.application.pod.PodPorts;
+import io.acko.application.pod.PodTask;
 import io.acko.application.pod.migration.ControlMigrations;
 import io.acko.application.pod.start.AwaitFill;
 import io.acko.application.pod.start.AwaitResponse;
@@ -9,23 +9,71 @@ import io.acko.application.pod.witness.KeepWitness;
 import io.acko.application.pod.witness.MarkMissedWrites;
 import io.acko.domain.pod.AgentCommand;
 import io.acko.domain.pod.start.StartOrder;
+import io.acko.domain.pod.witness.UnwatchedMark;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.Optional;
 
-/** Waits for the server's first response, and then runs the jobs beside it until it is killed. */
+/**
+ * Waits for the server's first response, and then runs the jobs beside it until it is killed. All
+ * the time, it reports to the supervisor whether it watches the server; see {@link UnwatchedMark}.
+ */
 final class Watch {
-  private Watch() {}
+  private final PodPorts ports;
+  private final StartOrder.StartServer order;
+  private final PrintStream reports;
+  private final Jobs jobs;
+  private volatile boolean isWatching;
+  private volatile Optional<AwaitResponse.Result> response = Optional.empty();
 
-  static int run(PodPorts ports, StartOrder.StartServer order) throws InterruptedException {
-    if (RealTimeLoop.run(new AwaitResponse(ports, order)) == AwaitResponse.Result.START_AGAIN) {
-      return AgentCommand.START_AGAIN_CODE;
+  Watch(PodPorts ports, StartOrder.StartServer order, PrintStream reports) {
+    this.ports = ports;
+    this.order = order;
+    this.reports = reports;
+    this.jobs = new Jobs(ports.log());
+  }
+
+  int run() throws InterruptedException {
+    jobs.keepRunning("response", () -> new AwaitResponse(ports, order).then(this::startJobs));
+    Duration reportedAt = ports.clock().elapsed();
+    while (!response.equals(Optional.of(AwaitResponse.Result.START_AGAIN))) {
+      Duration now = ports.clock().elapsed();
+      // The jobs compare each response with the one before. Only a new agent allows for a gap.
+      if (now.minus(reportedAt).compareTo(UnwatchedMark.SILENCE) >= 0) {
+        ports.log().say(Agent.LOG_PREFIX + "the agent was frozen, so it ends");
+        return Agent.FAILED;
+      }
+      reportedAt = now;
+      reports.println(UnwatchedMark.report(isWatching));
+      Thread.sleep(UnwatchedMark.REPORT_PERIOD);
     }
-    Jobs jobs = new Jobs(ports.log());
-    jobs.keepRunning("witness", () -> new KeepWitness(ports));
-    jobs.keepRunning("missed-writes", () -> new MarkMissedWrites(ports));
-    if (order.fill() != StartOrder.Fill.NOT_NEEDED) {
-      jobs.keepRunning("fill", () -> new AwaitFill(ports, order.settings().raisedMinimum()));
+    return AgentCommand.START_AGAIN_CODE;
+  }
+
+  private PodTask<Boolean> startJobs(AwaitResponse.Result result) {
+    response = Optional.of(result);
+    if (result == AwaitResponse.Result.RESPONDED) {
+      jobs.keepRunning("witness", () -> reporting(new KeepWitness(ports)));
+      jobs.keepRunning("missed-writes", () -> new MarkMissedWrites(ports));
+      jobs.keepRunning("migrations", () -> new ControlMigrations(ports));
+      if (order.fill() != StartOrder.Fill.NOT_NEEDED) {
+        jobs.keepRunning("fill", () -> new AwaitFill(ports, order.settings().raisedMinimum()));
+      }
     }
-    // This job never ends.
-    jobs.keepRunning("migrations", () -> new ControlMigrations(ports)).join();
-    return Agent.FAILED;
+    return PodTask.of(true);
+  }
+
+  /** A task that has thrown an exception does not watch. */
+  private PodTask<Boolean> reporting(KeepWitness keeper) {
+    return () -> {
+      boolean hasSurvived = false;
+      try {
+        PodTask.Next<Boolean> next = keeper.step();
+        hasSurvived = true;
+        return next;
+      } finally {
+        isWatching = hasSurvived && keeper.isWatching();
+      }
+    };
   }
 }

@@ -4,6 +4,7 @@ import static io.acko.adapters.pod.agent.AgentContainer.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.pod.RealPod;
+import io.acko.application.pod.witness.UnwatchedMarks;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.manifest.AgentLauncher;
 import io.acko.domain.manifest.ScriptedNode;
@@ -25,6 +26,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the supervisor in bash, with the agent's JVM and stand-ins for the server and its port. */
 @Tag("full")
@@ -83,6 +86,31 @@ class SupervisorTest {
       assertThat(container.exitCode()).isZero();
       assertThat(pod.ports().storage().lock(dataFile)).isInstanceOf(LockResult.Held.class);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"KILL", "STOP"})
+  void dataIsMarkedUntilAnAgentWatchesAgain(String signal) throws Exception {
+    UnwatchedMarks marks = new UnwatchedMarks(pod.ports());
+    try (AgentContainer container = start(SERVER)) {
+      await(() -> exists(PersistedKey.TIMEOUT_COUNTS) && !marks.isSet(dataFile));
+      pod.write(MovedAgent.HANG + "watch", "");
+      ProcessHandle agent = container.jvms().getFirst();
+
+      signal(agent, signal);
+      await(() -> marks.isSet(dataFile));
+
+      signal(agent, "CONT");
+      container.awaitLog("hangs before watch");
+      assertThat(marks.isSet(dataFile)).isTrue();
+      Files.delete(pod.path(MovedAgent.HANG + "watch"));
+      await(() -> !marks.isSet(dataFile));
+      assertThat(container.log()).containsOnlyOnce("server starts").doesNotContain("server stops");
+    }
+  }
+
+  private static void signal(ProcessHandle process, String name) throws Exception {
+    new ProcessBuilder("bash", "-c", "kill -" + name + " " + process.pid()).start().waitFor();
   }
 
   @Test

@@ -800,7 +800,7 @@ abstract class SurplusCases {
     nodes.forEach(node -> node.set(WITHOUT_POD));
   }
 
-  private String decide() throws Exception {
+  String decide() throws Exception {
     return decide(1);
   }
 

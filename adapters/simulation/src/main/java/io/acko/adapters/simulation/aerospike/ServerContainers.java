@@ -28,6 +28,7 @@ import io.acko.domain.api.PersistedKey;
 import io.acko.domain.manifest.SurplusScript;
 import io.acko.domain.observation.StartFailures;
 import io.acko.domain.pod.start.StartOrder;
+import io.acko.domain.pod.witness.UnwatchedMark;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
 import java.util.List;
@@ -69,6 +70,8 @@ final class ServerContainers {
 
     /** The order for its server; empty without a start script, and until the server starts. */
     Optional<StartOrder.StartServer> order = Optional.empty();
+
+    Optional<WatchReports> reports = Optional.empty();
 
     Run(StoredObject pod) {
       this.pod = pod;
@@ -196,7 +199,6 @@ final class ServerContainers {
         mesh.start(spec(pod).order(parsed.accepted().orElseThrow(), machine(pod)), now());
     servers.add(
         pod, new Running(pod.key(), server, new InfoHandler(mesh, server, Connections.NONE)));
-    witnesses.watch(pod, server);
     return Optional.of(server);
   }
 
@@ -219,6 +221,10 @@ final class ServerContainers {
   /** The jobs beside a server wait for its first response by themselves. */
   private void startJobs(Run run, Server server, StartOrder.StartServer start) {
     servers.lockFilesOf(server);
+    WatchReports reports =
+        new WatchReports(agents.ports(run.pod, ObjectNames.SERVER_CONTAINER), start.marks());
+    run.reports = Optional.of(reports);
+    witnesses.watch(run.pod, server, reports);
     migrations.watch(run.pod, server);
     if (start.fill() != StartOrder.Fill.NOT_NEEDED) {
       agents.runBeside(
@@ -274,6 +280,21 @@ final class ServerContainers {
   void kill(StoredObject pod) {
     runOf(pod).ifPresent(run -> run.hasEnded = true);
     servers.of(pod).ifPresent(found -> mesh.stop(found.server(), /* cleanly= */ false, now()));
+  }
+
+  /** Freezes the agent beside a pod's server, and each agent that replaces it. */
+  void freezeAgent(StoredObject pod) {
+    mesh.advance(now());
+    Server server = servers.of(pod).orElseThrow().server();
+    WatchReports reports = runOf(pod).flatMap(run -> run.reports).orElseThrow();
+    agents.freezeBeside(server);
+    engine.after(
+        UnwatchedMark.SILENCE,
+        () -> {
+          if (server.isRunning()) {
+            reports.report(/* watches= */ false);
+          }
+        });
   }
 
   /** Keeps a pod's server running for this long, even if the pod is deleted. */

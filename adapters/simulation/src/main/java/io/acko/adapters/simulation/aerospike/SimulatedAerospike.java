@@ -241,6 +241,11 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     store.get(pod).ifPresent(containers::kill);
   }
 
+  /** Lets no agent watch the pod's present server any more. */
+  public void freezeAgent(ObjectKey pod) {
+    store.get(pod).ifPresent(containers::freezeAgent);
+  }
+
   /** Keeps a pod's server running for this long, even if the pod is deleted. */
   public void outlive(StoredObject pod, Duration time) {
     containers.outlive(pod, time);

@@ -26,9 +26,9 @@ final class WitnessKeepers {
   }
 
   /** Starts the jobs beside a new server. */
-  void watch(StoredObject pod, Server server) {
+  void watch(StoredObject pod, Server server, WatchReports reports) {
     if (keepsWitness(pod)) {
-      agents.runBeside(pod, server, KeepWitness::new);
+      agents.runBeside(pod, server, ports -> reports.of(new KeepWitness(ports)));
       agents.runBeside(pod, server, MarkMissedWrites::new);
     }
   }

@@ -15,6 +15,8 @@ import io.acko.domain.pod.PodIdentity;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -30,6 +32,7 @@ public final class SimulatedAgents {
   private final ProjectedFiles projected;
   private final IdleAgents idle;
   private final AgentKills kills = new AgentKills();
+  private final List<Server> frozen = new ArrayList<>();
   private BiConsumer<ObjectKey, String> log = (_, _) -> {};
 
   public SimulatedAgents(
@@ -48,6 +51,11 @@ public final class SimulatedAgents {
 
   public AgentKills kills() {
     return kills;
+  }
+
+  /** Gives the jobs beside a server no further step. */
+  public void freezeBeside(Server server) {
+    frozen.add(server);
   }
 
   /** Passes each line that an agent logs to the listener, with the agent's pod. */
@@ -107,7 +115,7 @@ public final class SimulatedAgents {
   }
 
   private <R> void stepBeside(Server server, AgentProcess<R> process) {
-    if (!server.isRunning()) {
+    if (!server.isRunning() || frozen.contains(server)) {
       return;
     }
     Runnable again = () -> stepBeside(server, process);

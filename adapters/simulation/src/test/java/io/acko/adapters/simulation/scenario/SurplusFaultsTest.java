@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.aerospike.SimulatedAerospike;
 import io.acko.adapters.simulation.aerospike.data.DataPath;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
@@ -102,6 +103,35 @@ class SurplusFaultsTest {
     cluster.advance(FLUSHED);
     mesh().loseLargePackets(cluster.env().aerospike().server(key(1)).orElseThrow(), false);
     cluster.crashPod(PODS.get(1)).advance(RESTARTED);
+
+    assertAllAreNew(acknowledged);
+  }
+
+  /** The other servers show nothing of the time in which this one has committed writes alone. */
+  @ParameterizedTest(name = "the pod is deleted: {0}")
+  @ValueSource(booleans = {false, true})
+  void podWithAFrozenAgentKeepsTheWritesThatItsWitnessDoesNotCover(boolean isDeleted) {
+    start();
+    write(0, "old");
+    cluster.advance(OBSERVED).stopOperator();
+    SimulatedAerospike aerospike = cluster.env().aerospike();
+    Server server = aerospike.server(key(1)).orElseThrow();
+    String commitLevel = "set-config:context=namespace;namespace=test;write-commit-level-override=";
+    aerospike.freezeAgent(key(1));
+    cluster.advance(OBSERVED);
+
+    assertThat(aerospike.info(key(1), commitLevel + "master")).contains("ok");
+    mesh().loseLargePackets(server, true);
+    List<Integer> acknowledged = write(1, "new");
+    cluster.advance(FLUSHED);
+    mesh().loseLargePackets(server, false);
+    assertThat(aerospike.info(key(1), commitLevel + "all")).contains("ok");
+    if (isDeleted) {
+      cluster.deletePod(PODS.get(1));
+    } else {
+      cluster.crashPod(PODS.get(1));
+    }
+    cluster.advance(RESTARTED).startOperator().advance(OBSERVED);
 
     assertAllAreNew(acknowledged);
   }
