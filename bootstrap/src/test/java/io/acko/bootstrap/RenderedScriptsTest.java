@@ -13,7 +13,6 @@ import io.acko.domain.backup.job.SampleJobs;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
-import io.acko.domain.manifest.AgentLauncher;
 import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.MigrationAgent;
 import io.acko.domain.manifest.PreflightPodManifest;
@@ -89,9 +88,7 @@ class RenderedScriptsTest {
     // The probes and the migration agent evaluate scripts from environment variables.
     scripts.put("#!/usr/bin/env bash\n" + ServerProbes.SCRIPT, "probe");
     scripts.put("#!/usr/bin/env bash\n" + MigrationAgent.SCRIPT, "migrations");
-    scripts.put(
-        "#!/usr/bin/env bash\n" + SupervisorScript.text(new AgentLauncher("java", "lib/*", "Main")),
-        "supervisor");
+    scripts.put("#!/usr/bin/env bash\n" + SupervisorScript.text(), "supervisor");
     assertThat(scripts.values())
         .as("scripts of pods (8) and Jobs (6)")
         .hasSizeGreaterThanOrEqualTo(14);

@@ -21,14 +21,17 @@ import java.util.stream.Collectors;
  * Meanwhile its files have the {@link UnwatchedMark}.
  */
 public final class SupervisorScript {
+  /** The variable of the container that has the result of {@link #agentCommand}. */
+  public static final String AGENT_VARIABLE = "ACKO_AGENT";
+
   /** The longest time by which the agent delays the server's SIGTERM. */
   private static final Duration LAST_CHECK_TIMEOUT = Duration.ofSeconds(2);
 
   /** If the agent needs longer to record a shutdown, the next start takes it for a crash. */
   private static final Duration AFTER_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
-  /** A silent agent is replaced after this time. With a low CPU limit, a JVM starts slowly. */
-  private static final Duration FROZEN_TIMEOUT = Duration.ofMinutes(1);
+  /** How long an agent may need for its first report. With a low CPU limit, a JVM starts slowly. */
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
   // The kubelet rewrites "$$" and "$(NAME)" in a command, so the script must contain neither.
   private static final ShellScript SCRIPT =
@@ -37,14 +40,11 @@ public final class SupervisorScript {
   private SupervisorScript() {}
 
   /** Returns the text for {@code bash -c}. Its arguments are the server and its options. */
-  public static String text(AgentLauncher agent) {
+  public static String text() {
     return SCRIPT.render(
         Map.ofEntries(
-            Map.entry(
-                "AGENT",
-                agent.words().stream()
-                    .map(SupervisorScript::quoted)
-                    .collect(Collectors.joining(" "))),
+            Map.entry("AGENT_VARIABLE", AGENT_VARIABLE),
+            Map.entry("COUNTS_FILE", PersistedKey.TIMEOUT_COUNTS.key()),
             Map.entry("PREPARE", AgentCommand.PREPARE.word()),
             Map.entry("WATCH", AgentCommand.WATCH.word()),
             Map.entry("LAST_CHECK", AgentCommand.LAST_CHECK.word()),
@@ -59,7 +59,7 @@ public final class SupervisorScript {
             Map.entry("MARK_BYTES", UnwatchedMark.BLOCK_BYTES),
             Map.entry("UNWATCHED", UnwatchedMark.SET),
             Map.entry("SILENCE_SECONDS", UnwatchedMark.SILENCE.toSeconds()),
-            Map.entry("MAX_SILENCES", FROZEN_TIMEOUT.dividedBy(UnwatchedMark.SILENCE)),
+            Map.entry("SILENCES_AT_START", START_TIMEOUT.dividedBy(UnwatchedMark.SILENCE)),
             Map.entry("SERVICE_PORT_VARIABLE", MigrationAgent.PORT_VARIABLE),
             Map.entry("UNANSWERED_FILE", PersistedKey.UNANSWERED.key()),
             Map.entry("WAITING_FILE", PersistedKey.AWAITING_COPIES.key()),
@@ -69,6 +69,11 @@ public final class SupervisorScript {
             Map.entry("NEVER_STARTED", PodProblem.NEVER_STARTED),
             Map.entry("LOCK_FUNCTION", ShellScript.LOCK_FUNCTION),
             Map.entry("FILE_IN_USE", StartFailures.FILE_IN_USE)));
+  }
+
+  /** Returns the command that starts the agent, quoted for bash. */
+  public static String agentCommand(AgentLauncher agent) {
+    return agent.words().stream().map(SupervisorScript::quoted).collect(Collectors.joining(" "));
   }
 
   private static String quoted(String word) {

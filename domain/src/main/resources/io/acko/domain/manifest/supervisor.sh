@@ -2,7 +2,9 @@
 ulimit -Sn 1048576 2>/dev/null || ulimit -Sn hard
 # The server dumps no core as PID 1, and must not as a child either.
 ulimit -Sc 0
-agent=(__AGENT__)
+# The command is not in this text, so that a kill by its pattern misses this process.
+declare -a agent
+eval "agent=($__AGENT_VARIABLE__)"
 unanswered=__UNANSWERED_FILE__
 
 # The order has one value on each line. It comes through a pipe, because the disk may be full.
@@ -58,7 +60,7 @@ reporter=$!
 run_agent_for() { timeout -s KILL "$1" "${agent[@]}" "${@:2}" 2>&1; } 2>/dev/null
 # The agent reports the text of its mark once a second. A device is written only after the server has
 # responded, and so has accepted its header.
-mark=''
+mark=unknown
 store_mark() {
   [[ $1 != "$mark" && ! -e $unanswered ]] || return 0
   mark=$1
@@ -68,20 +70,25 @@ store_mark() {
       iflag=fullblock conv=sync,notrunc,fsync status=none || mark=unknown
   done
 }
+# With the file of the counts, the next agent knows that it has missed something.
+note_absence() { ! kill -0 "$server" || { true >> __COUNTS_FILE__; store_mark __UNWATCHED__; }; }
 keep_agent() {
-  trap 'kill -KILL $!; wait; exit 0' TERM
+  trap 'kill -KILL $!; wait; note_absence; exit 0' TERM
   while kill -0 "$server"; do
     exec 4< <(exec "${agent[@]}" __WATCH__ "${order[@]}" 2>&5)
-    for ((silences = 0; silences < __MAX_SILENCES__; silences++)); do
-      if read -r -t __SILENCE_SECONDS__ -u 4 state; then silences=-1; elif (($? > 128)); then state=__UNWATCHED__; else break; fi
-      store_mark "$state"
+    # An agent may be slow to start. Once it has reported, a silence ends it.
+    patience=__SILENCES_AT_START__
+    while ((patience > 0)); do
+      read -r -t __SILENCE_SECONDS__ -u 4 state && { store_mark "$state"; patience=1; continue; }
+      (($? > 128 && --patience > 0)) || break
+      note_absence
     done
     kill -KILL $!
     wait $!
     code=$?
     # A server that has responded meanwhile may have accepted writes, so it keeps running.
     if [[ $code == __START_AGAIN_CODE__ && -e $unanswered ]]; then trap '' TERM; kill -TERM "$server"; exit "$code"; fi
-    ! kill -0 "$server" || store_mark __UNWATCHED__
+    note_absence
     echo "aerospike-start: the agent has ended with the exit code $code, so it starts again"
     sleep 1 &
     wait $!

@@ -54,7 +54,10 @@ final class DiscardNamespace implements PodTask<Boolean> {
       return keep(WitnessChoice.NOT_ALLOWED);
     }
     notes = new WitnessFiles(ports).read(namespace);
-    WitnessChoice choice = WitnessChoice.of(notes, offer, mayHaveUnwatchedPods());
+    boolean hasStartedBefore = ports.files().exists(PersistedKey.CONF_USED.key());
+    WitnessChoice choice =
+        WitnessChoice.of(
+            notes, WitnessChoice.unlessUsedUp(offer, hasStartedBefore), mayHaveUnwatchedPods());
     return tryNext(choice.witnesses(), choice.reasonWithoutOne());
   }
 

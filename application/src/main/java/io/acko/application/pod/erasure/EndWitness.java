@@ -47,6 +47,8 @@ final class EndWitness implements PodTask<Boolean> {
       } else if (ports.clock().elapsed().compareTo(deadline) < 0) {
         WaitingNote.write(ports);
         return new Wait<>(PAUSE);
+      } else if (!files.read(namespace).hasLateDeletes()) {
+        files.apply(namespace, WitnessChoice.inPlaceOfUnwatchedMark(ports.pod().name()));
       }
     }
     boolean hasEnded =

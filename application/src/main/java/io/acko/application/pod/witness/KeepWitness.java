@@ -35,7 +35,7 @@ public final class KeepWitness implements PodTask<Boolean> {
   private final List<NamespaceKeeper> namespaces;
   private final Map<PersistedKey, String> noted = new TreeMap<>();
 
-  /** Whether an earlier agent has watched the same server. */
+  /** Whether the server has run with an earlier agent, or without one. */
   private final boolean isResumed;
 
   private ClusterSighting cluster = ClusterSighting.NONE;
@@ -43,7 +43,7 @@ public final class KeepWitness implements PodTask<Boolean> {
   private Optional<String> flushedCluster = Optional.empty();
   private Optional<Duration> flushAt = Optional.empty();
   private boolean hasResponded;
-  private volatile boolean isWatching;
+  private boolean isWatching;
 
   public KeepWitness(PodPorts ports) {
     this.ports = ports;
@@ -52,13 +52,13 @@ public final class KeepWitness implements PodTask<Boolean> {
     this.isResumed = counts.isPresent();
     this.namespaces =
         ports.ownConf().storedNamespaces().stream()
-            .map(namespace -> new NamespaceKeeper(ports, namespace, counts.orElse("")))
+            .map(namespace -> new NamespaceKeeper(ports, namespace, counts))
             .toList();
   }
 
   /**
-   * Returns whether the task has brought the notes up to date once. Any thread may call this. A
-   * server that hangs later does not change it, because such a server acknowledges no write.
+   * Returns whether the task has brought the notes up to date once. A server that stops responding
+   * later does not change that.
    */
   public boolean isWatching() {
     return isWatching;

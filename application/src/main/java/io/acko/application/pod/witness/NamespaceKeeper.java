@@ -6,6 +6,7 @@ import io.acko.domain.pod.StoredNamespace;
 import io.acko.domain.pod.witness.ClusterSighting;
 import io.acko.domain.pod.witness.LateDeleteWatch;
 import io.acko.domain.pod.witness.NoteChange;
+import io.acko.domain.pod.witness.StoredNotes;
 import io.acko.domain.pod.witness.TimeoutCounts;
 import io.acko.domain.pod.witness.WitnessRules;
 import java.time.Duration;
@@ -19,10 +20,12 @@ final class NamespaceKeeper {
   private LateDeleteWatch lateDeletes;
   private TimeoutCounts savedCounts;
   private boolean isNoteMissing;
+  private boolean followsGap;
   private boolean canWriteAlone;
 
-  NamespaceKeeper(PodPorts ports, StoredNamespace namespace, String countsFile) {
-    this.savedCounts = TimeoutCounts.parse(namespace.name(), countsFile);
+  NamespaceKeeper(PodPorts ports, StoredNamespace namespace, Optional<String> countsFile) {
+    this.followsGap = countsFile.isPresent();
+    this.savedCounts = TimeoutCounts.parse(namespace.name(), countsFile.orElse(""));
     this.lateDeletes = LateDeleteWatch.from(savedCounts);
     this.pod = ports.pod().name();
     this.namespace = namespace;
@@ -56,7 +59,12 @@ final class NamespaceKeeper {
 
   /** Takes a response to {@code namespace/NAME}. Returns whether a new witness is due. */
   boolean onResponse(InfoFields fields, int minimum, ClusterSighting cluster, Duration now) {
-    take(lateDeletes.onResponse(pod, fields, files.read(namespace), cluster, now));
+    StoredNotes notes = files.read(namespace);
+    take(
+        followsGap
+            ? lateDeletes.afterGap(pod, fields, notes, now)
+            : lateDeletes.onResponse(pod, fields, notes, cluster, now));
+    followsGap = false;
     boolean couldWriteAlone = canWriteAlone;
     canWriteAlone = WitnessRules.canWriteAlone(minimum, fields);
     if (canWriteAlone) {

@@ -18,7 +18,9 @@ public final class UnwatchedMarks {
   /** Returns the places for all data files and devices of the pod. */
   public List<UnwatchedMark> places() {
     return ports.ownConf().storedNamespaces().stream()
-        .flatMap(namespace -> namespace.paths().stream())
+        .flatMap(
+            namespace ->
+                namespace.paths().stream().filter(path -> !isForeignDevice(namespace, path)))
         .map(path -> UnwatchedMark.of(path, isDevice(path)))
         .toList();
   }
@@ -29,7 +31,10 @@ public final class UnwatchedMarks {
       return ports
           .storage()
           .read(dataPath, UnwatchedMark.of(dataPath, true).offset(), UnwatchedMark.BLOCK_BYTES)
-          .map(bytes -> UnwatchedMark.isSet(new String(bytes, StandardCharsets.UTF_8)))
+          .map(
+              bytes ->
+                  bytes.length > 0
+                      && UnwatchedMark.isSet(new String(bytes, StandardCharsets.UTF_8)))
           .orElse(true);
     }
     String file = UnwatchedMark.of(dataPath, false).path();
@@ -45,6 +50,15 @@ public final class UnwatchedMarks {
     namespace.paths().stream()
         .filter(path -> !isDevice(path))
         .forEach(path -> ports.files().delete(UnwatchedMark.of(path, false).path()));
+  }
+
+  /** The names of devices can change in a reboot. */
+  private boolean isForeignDevice(StoredNamespace namespace, String path) {
+    return isDevice(path)
+        && new WitnessFiles(ports)
+            .header(path)
+            .filter(header -> header.isBlank() || header.isOf(namespace.name()))
+            .isEmpty();
   }
 
   private boolean isDevice(String path) {

@@ -87,6 +87,20 @@ public record WitnessChoice(List<StoredWitness> witnesses, String reasonWithoutO
     return new NoteChange.OnlyFirst(ending(pod, offer));
   }
 
+  /** Keeps the doubt about an unwatched server that the others have not dropped in time. */
+  public static NoteChange inPlaceOfUnwatchedMark(String pod) {
+    return new NoteChange.Each(StoredWitness.ofLateDeletes(pod, "0"));
+  }
+
+  /**
+   * Returns the offer unless a server has started in this pod already. The note that ends an offer
+   * is not enough: a server clears it on a device, and the offer can arrive after the first start.
+   */
+  public static Optional<StoredWitness> unlessUsedUp(
+      Optional<StoredWitness> offer, boolean hasStartedBefore) {
+    return offer.filter(_ -> !hasStartedBefore);
+  }
+
   private static StoredWitness ending(String pod, Optional<StoredWitness> offer) {
     return offer
         .flatMap(StoredWitness::clusterKey)

@@ -65,6 +65,16 @@ public record LateDeleteWatch(
             : Optional.empty());
   }
 
+  /**
+   * Takes the first response after a time in which no agent has watched. No one knows when in that
+   * time a delete was late, so no change of the cluster excuses it, and none withdraws the note.
+   */
+  public Step afterGap(String pod, InfoFields fields, StoredNotes notes, Duration now) {
+    LateDeleteWatch wary = from(counts.withRecentDeletingWrites(now));
+    Step step = wary.onResponse(pod, fields, notes, ClusterSighting.NONE, now);
+    return new Step(step.next().withSuspicion(Optional.empty()), step.change());
+  }
+
   /** Returns whether the pod should ask the other members if they are still in its cluster. */
   public boolean isInQuestion(Duration now) {
     return ClusterSighting.isRecent(suspicion.map(Suspicion::since), now);

@@ -68,6 +68,12 @@ public record TimeoutCounts(Map<Group, String> values, Optional<Duration> writeD
     return new Comparison(new TimeoutCounts(next, deletedAt), isLate);
   }
 
+  /** The file has no times, so a write that has ever removed its record may have done so now. */
+  TimeoutCounts withRecentDeletingWrites(Duration now) {
+    boolean hasAny = !values.getOrDefault(Group.DELETING_WRITES, "").isEmpty();
+    return new TimeoutCounts(values, Optional.of(now).filter(_ -> hasAny));
+  }
+
   /** Returns this namespace's lines for the pod's file. */
   public String text(String namespace) {
     return Stream.of(Group.values())

@@ -37,9 +37,9 @@ public record UnwatchedMark(String path, long block) {
     return block * BLOCK_BYTES;
   }
 
-  /** Any other content than zeros counts, so that a damaged mark keeps the records too. */
+  /** Only zeros are no mark. A write to a full disk leaves an empty file, which counts as one. */
   public static boolean isSet(String content) {
-    return content.chars().anyMatch(one -> one != 0);
+    return content.isEmpty() || content.chars().anyMatch(one -> one != 0);
   }
 
   /** Returns the line with which an agent reports its state. */

@@ -83,6 +83,18 @@ class WitnessChoiceTest {
   }
 
   @Test
+  void offerServesOnlyThePodsFirstServer() {
+    assertThat(WitnessChoice.unlessUsedUp(OFFER, /* hasStartedBefore= */ false)).isEqualTo(OFFER);
+    assertThat(WitnessChoice.unlessUsedUp(OFFER, /* hasStartedBefore= */ true)).isEmpty();
+  }
+
+  @Test
+  void doubtAboutAnUnwatchedServerCanOutlastItsMark() {
+    assertThat(WitnessChoice.inPlaceOfUnwatchedMark(POD))
+        .isEqualTo(new NoteChange.Each(new StoredWitness("demo-0-1 0 late-deletes")));
+  }
+
+  @Test
   void operatorMustListTheNamespace() {
     assertThat(WitnessChoice.isAllowed("test", "a\ntest\n")).isTrue();
     assertThat(WitnessChoice.isAllowed("test", "tests\n")).isFalse();

@@ -128,6 +128,25 @@ class LateDeleteWatchTest {
     assertThat(step.change()).isEqualTo(Optional.of(WRITE_NOTE).filter(_ -> isNoted));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "true, a=0, a_delete_timeout=1",
+    "false, a_delete_timeout=1, a_delete_timeout=1",
+    "true, deleted_last_bin=1, deleted_last_bin=1;a_write_timeout=1",
+    "false, a=0, a_write_timeout=1"
+  })
+  void nothingExcusesALateDeleteFromATimeWithoutAnAgent(
+      boolean isNoted, String before, String after) {
+    String saved = respond(LateDeleteWatch.NEW, before, 100, "").next().counts().text("test");
+
+    LateDeleteWatch.Step step =
+        LateDeleteWatch.from(TimeoutCounts.parse("test", saved))
+            .afterGap(POD, Responses.fields(after), Responses.notes(WITNESS), at(100));
+
+    assertThat(step.change().isPresent()).isEqualTo(isNoted);
+    assertThat(step.next().onClusterChange(CLUSTER, 2, at(101)).change()).isEmpty();
+  }
+
   @Test
   void serverWithoutAClusterKeepsItsLastOne() {
     assertThat(CLUSTER.lost(at(150)))

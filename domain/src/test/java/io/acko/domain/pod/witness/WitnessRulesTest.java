@@ -123,6 +123,7 @@ class WitnessRulesTest {
     assertThat(UnwatchedMark.of("/a", true).offset()).isEqualTo((8 << 20) - 512);
     assertThat(UnwatchedMark.isSet(UnwatchedMark.report(false) + "\0")).isTrue();
     assertThat(UnwatchedMark.isSet(UnwatchedMark.report(true) + "\0")).isFalse();
+    assertThat(UnwatchedMark.isSet("")).isTrue();
   }
 
   @Test

@@ -11,7 +11,6 @@ import io.acko.domain.pod.AgentCommand;
 import io.acko.domain.pod.start.StartOrder;
 import io.acko.domain.pod.witness.UnwatchedMark;
 import java.io.PrintStream;
-import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -35,15 +34,7 @@ final class Watch {
 
   int run() throws InterruptedException {
     jobs.keepRunning("response", () -> new AwaitResponse(ports, order).then(this::startJobs));
-    Duration reportedAt = ports.clock().elapsed();
     while (!response.equals(Optional.of(AwaitResponse.Result.START_AGAIN))) {
-      Duration now = ports.clock().elapsed();
-      // The jobs compare each response with the one before. Only a new agent allows for a gap.
-      if (now.minus(reportedAt).compareTo(UnwatchedMark.SILENCE) >= 0) {
-        ports.log().say(Agent.LOG_PREFIX + "the agent was frozen, so it ends");
-        return Agent.FAILED;
-      }
-      reportedAt = now;
       reports.println(UnwatchedMark.report(isWatching));
       Thread.sleep(UnwatchedMark.REPORT_PERIOD);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.pod.RealPod;
 import io.acko.domain.manifest.AgentLauncher;
 import io.acko.domain.manifest.MigrationAgent;
+import io.acko.domain.manifest.SupervisorScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ final class AgentContainer implements AutoCloseable {
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     Map<String, String> variables = process.environment();
     variables.put(MovedAgent.ROOT, pod.path("/").toString());
+    variables.put(SupervisorScript.AGENT_VARIABLE, SupervisorScript.agentCommand(LAUNCHER));
     variables.put("POD_NAME", pod.ports().pod().name());
     variables.put(MigrationAgent.PORT_VARIABLE, String.valueOf(pod.ports().pod().servicePort()));
     // No JVM starts that reads one of these.

@@ -77,8 +77,8 @@ class SupervisorTest {
 
       container.jvms().forEach(ProcessHandle::destroyForcibly);
       container.awaitLog("the agent has ended with the exit code 137");
-      Files.delete(pod.path(PersistedKey.TIMEOUT_COUNTS.key()));
-      await(() -> exists(PersistedKey.TIMEOUT_COUNTS));
+      Files.delete(pod.path(PersistedKey.LAST_MINIMUM.key()));
+      await(() -> exists(PersistedKey.LAST_MINIMUM));
 
       assertThat(container.log()).containsOnlyOnce("server starts").doesNotContain("server stops");
       assertThat(pod.ports().storage().lock(dataFile)).isInstanceOf(LockResult.InUse.class);
@@ -93,14 +93,13 @@ class SupervisorTest {
   void dataIsMarkedUntilAnAgentWatchesAgain(String signal) throws Exception {
     UnwatchedMarks marks = new UnwatchedMarks(pod.ports());
     try (AgentContainer container = start(SERVER)) {
-      await(() -> exists(PersistedKey.TIMEOUT_COUNTS) && !marks.isSet(dataFile));
+      await(() -> Files.exists(Path.of(dataFile + ".acko-unwatched")) && !marks.isSet(dataFile));
       pod.write(MovedAgent.HANG + "watch", "");
       ProcessHandle agent = container.jvms().getFirst();
 
       signal(agent, signal);
       await(() -> marks.isSet(dataFile));
 
-      signal(agent, "CONT");
       container.awaitLog("hangs before watch");
       assertThat(marks.isSet(dataFile)).isTrue();
       Files.delete(pod.path(MovedAgent.HANG + "watch"));
@@ -228,14 +227,14 @@ class SupervisorTest {
 
   @Test
   void kubeletRewritesNothingInTheScript() {
-    assertThat(SupervisorScript.text(new AgentLauncher("java", "lib/*", "Main")))
-        .doesNotContain("$$", "$(")
+    assertThat(SupervisorScript.text()).doesNotContain("$$", "$(");
+    assertThat(SupervisorScript.agentCommand(new AgentLauncher("java", "lib/*", "Main")))
         .contains(" 'lib/*' ");
   }
 
   private AgentContainer start(String server) throws IOException {
     String script =
-        SupervisorScript.text(AgentContainer.LAUNCHER)
+        SupervisorScript.text()
             .replaceAll("/(etc/aerospike|dev/termination-log)", directory + "$0");
     String movedServer = server.replace("\"$2\"", "\"" + directory + "$2\"");
     return new AgentContainer(

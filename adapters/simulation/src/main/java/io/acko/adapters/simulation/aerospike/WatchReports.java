@@ -51,7 +51,7 @@ final class WatchReports {
           Arrays.copyOf(text.getBytes(StandardCharsets.UTF_8), UnwatchedMark.BLOCK_BYTES);
       supervisor.storage().write(place.path(), place.offset(), block);
     } else {
-      supervisor.files().write(place.path(), text);
+      supervisor.files().write(place.path(), text + "\0");
     }
   }
 }
