@@ -173,12 +173,11 @@ public final class RealPod implements AutoCloseable {
       run = new TaskRun<>(task);
     }
 
-    /** Runs the job up to its next wait that takes time, and lets that time pass. */
+    /** Runs the job up to its next wait, and lets the time of that wait pass. */
     public Optional<R> step() {
       if (result.isEmpty()) {
         switch (run.step()) {
           case PodTask.Done<R>(R value) -> result = Optional.of(value);
-          case PodTask.Wait<R>(Duration time) when time.isZero() -> result = step();
           case PodTask.Wait<R>(Duration time) -> advance(time);
           case PodTask.Idle<R>(Duration time) -> advance(time);
           case PodTask.ContinueWith<R> _ -> throw new AssertionError("TaskRun follows these");

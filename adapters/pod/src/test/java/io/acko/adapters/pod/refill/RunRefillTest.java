@@ -66,7 +66,8 @@ class RunRefillTest extends RefillCases {
     try (RealPod pod = pod()) {
       RunRefill job = job(pod);
       pod.advance(waited);
-      Optional<InitResult> result = pod.start(job).step();
+      // Runs up to the first wait that takes time.
+      Optional<InitResult> result = pod.start(job).runFor(Duration.ofNanos(1));
       assertThat(result).as(pod.log()).isNotEqualTo(Optional.of(InitResult.FAILED));
       return result
           .map(_ -> pod.read(PodPaths.TERMINATION_LOG).replace(" /", " ").replaceFirst("^/", ""))
