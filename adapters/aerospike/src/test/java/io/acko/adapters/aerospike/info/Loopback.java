@@ -14,7 +14,9 @@ final class Loopback {
   private Loopback() {}
 
   static InetSocketAddress next() {
-    return new InetSocketAddress("127." + BLOCK + ".1." + NEXT.getAndIncrement(), 3000);
+    int number = NEXT.getAndIncrement();
+    String host = "127.%d.%d.%d".formatted(BLOCK, 10 + number / 250, 1 + number % 250);
+    return new InetSocketAddress(host, 3000);
   }
 
   static AerospikeEndpoint closedPort() {
