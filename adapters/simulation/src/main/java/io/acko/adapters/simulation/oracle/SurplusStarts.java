@@ -144,6 +144,7 @@ public final class SurplusStarts implements Oracle, MeshListener {
     List<Server> others = mesh.running();
     int size = others.size() + 1;
     if (departure.isPresent()
+        || size < store.list(Kinds.STATEFUL_SET).stream().mapToInt(SurplusStarts::replicas).sum()
         || server.isCutOff()
         || server.hasMigrationsLeft()
         || !others.stream().allMatch(one -> isInClusterOf(server, one))

@@ -24,6 +24,7 @@ class PastFailuresTest {
     "an isolated server misses a query, chaos, 1000662",
     "a rebalance drops replicas before the status is written, short, 1001340",
     "an nsup cycle precedes the rebalance to a lower factor, short, 1001391",
+    "the others lose their cluster because another pod is away already, short, 733055",
     "an outdated cache shows an isolated server as never started, swarm, 1001565",
     "the next reconcile is a minute after the recount, routine, 1200010",
     "a drained node stops counting above its threshold, routine, 1200070",
