@@ -80,6 +80,8 @@ class WitnessChoiceTest {
   @ValueSource(strings = {"", "demo-0-10 A0 3 test=2", "demo-0-1 x"})
   void offerMustNameThePodAndACluster(String entry) {
     assertThat(WitnessChoice.offerTo(POD, entry)).isEmpty();
+    assertThat(WitnessChoice.offerTo(POD, "demo-0-1 A0\n"))
+        .contains(new StoredWitness("demo-0-1 A0"));
   }
 
   @Test
