@@ -17,7 +17,8 @@ wait $! || { echo "aerospike-start: the agent has failed with the exit code $?, 
 __LOCK_FUNCTION__
 run_server() {
   for line in "${order[@]:3}"; do
-    [[ $line == '__LOCK_LINE__ '* ]] && path=${line#* } || continue
+    [[ $line == '__LOCK_LINE__ '* ]] || continue
+    path=${line#* }
     lock_data_file "$path" || { echo "__FILE_IN_USE__ $path"; exit 1; }
   done
   exec "$@" --config-file "${order[1]}"
