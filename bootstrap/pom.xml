@@ -129,8 +129,6 @@
       <groupId>io.acko</groupId>
       <artifactId>acko-adapter-pod</artifactId>
       <version>${project.version}</version>
-      <!-- A release builds only what this module needs, and must publish this library and run its upgrade test. -->
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.acko</groupId>

@@ -103,6 +103,7 @@ class AdaptersTest {
                   "TelemetryEndpoint",
                   "WatchAges",
                   "MonitoringAssets"),
+          "pod", Set.of("AgentInstaller"),
           "simulation", Set.of("OperatorProcess", "PlanSimulation", "SimulateCommand", "EventLog"),
           "statuspage", Set.of("Overview", "StatusPageServer"),
           "webhook", Set.of("CertificateProvisioner", "WebhookServer", "WebhookSettings"));

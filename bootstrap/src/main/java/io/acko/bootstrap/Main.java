@@ -4,6 +4,7 @@ import com.google.inject.CreationException;
 import com.google.inject.Module;
 import com.google.inject.spi.Message;
 import io.acko.adapters.cli.command.Commands;
+import io.acko.adapters.pod.agent.AgentInstaller;
 import io.acko.adapters.ui.file.UsageException;
 import io.acko.adapters.ui.text.TerminalWriter;
 import io.acko.adapters.wiring.Injectors;
@@ -13,7 +14,9 @@ import io.acko.bootstrap.wiring.CommandLineModule;
 import io.acko.bootstrap.wiring.OperatorModule;
 import io.acko.domain.api.PublicApi;
 import io.acko.domain.backup.job.JobStep;
+import io.acko.domain.manifest.AgentRuntime;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -80,6 +83,10 @@ public final class Main implements Callable<Integer> {
     // picocli nor Guice.
     if (args.length == 2 && args[0].equals(JobStep.COMMAND)) {
       return JobStepCommand.run(args[1], System.getenv(), new SystemTimeSource().now(), System.err);
+    }
+    // Every database pod waits for this command.
+    if (args.length == 2 && args[0].equals(AgentRuntime.INSTALL_COMMAND)) {
+      return AgentInstaller.run(Path.of(args[1]), System.err);
     }
     boolean startsOperator = args.length > 0 && args[0].equals("run");
     if (!startsOperator && overrides.length > 0) {

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,7 +89,7 @@ class RenderedScriptsTest {
     // The probes and the migration agent evaluate scripts from environment variables.
     scripts.put("#!/usr/bin/env bash\n" + ServerProbes.SCRIPT, "probe");
     scripts.put("#!/usr/bin/env bash\n" + MigrationAgent.SCRIPT, "migrations");
-    scripts.put("#!/usr/bin/env bash\n" + SupervisorScript.text(), "supervisor");
+    scripts.put("#!/usr/bin/env bash\n" + SupervisorScript.text("/agent"), "supervisor");
     assertThat(scripts.values())
         .as("scripts of pods (8) and Jobs (6)")
         .hasSizeGreaterThanOrEqualTo(14);
@@ -111,7 +112,11 @@ class RenderedScriptsTest {
     Rack rack = spec.racks().getFirst();
     objects.add(
         PreflightPodManifest.of(
-                cluster.resource(), rack, DefaultSecurityContext.of(cluster, rack), Map.of())
+                cluster.resource(),
+                rack,
+                DefaultSecurityContext.of(cluster, rack),
+                Map.of(),
+                Optional.empty())
             .fullSize()
             .body());
     for (BackupDestination store : List.of(SampleJobs.S3, SampleJobs.PVC)) {

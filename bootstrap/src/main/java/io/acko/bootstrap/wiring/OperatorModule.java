@@ -85,7 +85,10 @@ public final class OperatorModule extends AbstractModule {
 
   @Override
   protected void configure() {
-    install(new CoreModule(new ReconcilePlanner(VERSION, settings.breaker(), settings.delays())));
+    install(
+        new CoreModule(
+            new ReconcilePlanner(VERSION, settings.breaker(), settings.delays()),
+            settings.jobImage()));
     install(new KubernetesModule());
     install(new AerospikeModule());
     install(new ObservabilityModule(settings.telemetryPort(), VERSION));

@@ -116,7 +116,8 @@ record Structure(String path, JsonObject spec) {
         JsonObject.EMPTY,
         VolumeInitMarker.of(owner, rack, Optional.empty()),
         security,
-        StatefulSetManifest.claimTemplates(owner, rack, Optional.empty(), security.profile()));
+        StatefulSetManifest.claimTemplates(owner, rack, Optional.empty(), security.profile()),
+        Optional.empty());
   }
 
   @Override

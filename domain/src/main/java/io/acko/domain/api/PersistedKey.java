@@ -305,6 +305,13 @@ public enum PersistedKey {
       Writer.OPERATOR,
       "Says whether the PVC's pod was removed from the cluster. The data is then outdated, "
           + "and a new pod must not start with it."),
+  AGENT_IMAGE(
+      Kind.ANNOTATION,
+      "acko.io/agent-image",
+      "a StatefulSet and its ConfigMap",
+      Writer.OPERATOR,
+      "The image from which new pods copy their agent. Without it, they run scripts. A change"
+          + " never causes a restart."),
   TEMPLATE_HASH(
       Kind.ANNOTATION,
       "acko.io/template-hash",
@@ -394,7 +401,7 @@ public enum PersistedKey {
       "acko.io/job-image",
       "the operator's pod",
       Writer.CHART,
-      "Tells the operator its own image, which the backup Jobs also run."),
+      "Tells the operator its own image, which the backup Jobs and the database pods also need."),
   BACKUP_SCHEDULE(
       Kind.LABEL,
       "acko.io/backup-schedule",

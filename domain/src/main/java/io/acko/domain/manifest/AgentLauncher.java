@@ -1,14 +1,13 @@
 package io.acko.domain.manifest;
 
 import io.acko.domain.pod.AgentCommand;
-import io.acko.domain.pod.migration.MigrationTimes;
-import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Builds the command lines that run a pod's agent. The agent shares the server's memory limit, so
- * its JVM has a small, fixed size, and takes no option from the environment.
+ * Builds the script that runs a pod's agent. The agent shares the server's memory limit, so its JVM
+ * has a small, fixed size, and takes no option from the environment.
  *
  * @param java the path of the program {@code java} in the container
  */
@@ -51,25 +50,19 @@ public record AgentLauncher(String java, String classPath, String mainClass) {
           // The agent calls flock(2).
           "--enable-native-access=ALL-UNNAMED");
 
-  /**
-   * The hook needs this long only if its own server is slow and another one does not confirm a
-   * hold. The limit keeps a frozen agent from using up the pod's grace period.
-   */
-  private static final Duration LEAVE_TIMEOUT = MigrationTimes.HOOK_TIMEOUT.plusSeconds(10);
-
-  /** Returns the command of an init container. */
-  public List<String> command(AgentCommand command, List<String> arguments) {
-    return concat(words(), List.of(command.word()), arguments);
+  /** Returns a script that runs the {@link AgentCommand} in its arguments. */
+  public String script() {
+    return words().stream()
+        .map(AgentLauncher::quoted)
+        .collect(Collectors.joining(" ", "#!/bin/sh\nexec ", " \"$@\"\n"));
   }
 
-  /** Returns the command of the {@code preStop} hook. */
-  public List<String> hook() {
-    List<String> limit = List.of("timeout", "-s", "KILL", "" + LEAVE_TIMEOUT.toSeconds());
-    return concat(limit, words(), List.of(AgentCommand.LEAVE.word()));
+  static String quoted(String word) {
+    return word.matches("[-+=:./\\w]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 
   /** Returns the words before the {@link AgentCommand}. */
-  List<String> words() {
+  private List<String> words() {
     List<String> program = concat(List.of(java), OPTIONS, List.of("-cp", classPath, mainClass));
     return Stream.concat(ENVIRONMENT.stream(), program.stream()).toList();
   }

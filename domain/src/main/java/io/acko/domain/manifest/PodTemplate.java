@@ -15,6 +15,7 @@ import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.pod.AgentCommand;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.CustomMetadata;
 import io.acko.domain.spec.NetworkSettings;
@@ -34,13 +35,15 @@ import java.util.Optional;
  * Builds the pod template of a rack.
  *
  * @param mark present if the rack has PVCs that are initialized or wiped before the server starts
+ * @param agentImage the result of {@link AgentImage#of}
  */
 public record PodTemplate(
     ObjectNames names,
     ClusterSpec spec,
     Rack rack,
     Optional<VolumeInitMarker> mark,
-    DefaultSecurityContext security) {
+    DefaultSecurityContext security,
+    Optional<String> agentImage) {
 
   private static final JsonObject POD_NAME = envFromField("POD_NAME", "metadata.name");
   private static final JsonArray SERVER_ENV = JsonArray.of(POD_NAME);
@@ -125,7 +128,7 @@ public record PodTemplate(
     return podSpec
         .put("initContainers", initContainers(layout, directories, refilled))
         .put("containers", containers(layout, config, directories))
-        .put("volumes", layout.podVolumes())
+        .put("volumes", volumes(layout))
         .put("terminationGracePeriodSeconds", pod.terminationGracePeriod().toSeconds())
         .putUnlessEmpty("affinity", PodScheduling.affinity(names, spec, rack))
         .putUnlessEmpty("tolerations", rack.podOverrides().tolerations().orElse(pod.tolerations()))
@@ -138,6 +141,12 @@ public record PodTemplate(
         .putText("priorityClassName", pod.priorityClassName())
         .putText("dnsPolicy", pod.dnsPolicy())
         .build();
+  }
+
+  private JsonArray volumes(VolumeLayout layout) {
+    List<JsonValue> volumes = new ArrayList<>(layout.podVolumes().items());
+    agentImage.ifPresent(_ -> volumes.add(AgentRuntime.VOLUME));
+    return JsonArray.of(volumes);
   }
 
   /**
@@ -155,37 +164,46 @@ public record PodTemplate(
   private JsonArray initContainers(
       VolumeLayout layout, ServerDirectories directories, List<String> refilled) {
     List<JsonValue> containers = new ArrayList<>();
-    containers.add(configContainer(layout));
+    agentImage
+        .map(AgentRuntime::installer)
+        .ifPresent(installer -> containers.add(withServerSettings(installer).build()));
+    containers.add(withAgent(configContainer(layout)));
     if (mark.isPresent()) {
       // Both containers read their command from a pod annotation, so they need no access to the API
       // server.
       containers.add(
-          volumeScript(ObjectNames.VOLUMES_CONTAINER, "prepare")
-              .put(
-                  "env",
-                  JsonArray.of(
-                      envFromField("POD_NAME", "metadata.name"),
-                      env("VOLUME_INIT_ID", mark.get().text()),
-                      env("VOLUME_NAMES", String.join(" ", mark.get().volumes()))))
-              .put("volumeMounts", layout.prepareMounts())
-              .putUnlessEmpty("volumeDevices", layout.prepareDevices())
-              .build());
+          withAgent(
+              volumeTask(ObjectNames.VOLUMES_CONTAINER, AgentCommand.PREPARE_VOLUMES, "prepare")
+                  .put(
+                      "env",
+                      JsonArray.of(
+                          envFromField("POD_NAME", "metadata.name"),
+                          env("VOLUME_INIT_ID", mark.get().text()),
+                          env("VOLUME_NAMES", String.join(" ", mark.get().volumes()))))
+                  .put("volumeMounts", layout.prepareMounts())
+                  .putUnlessEmpty("volumeDevices", layout.prepareDevices())
+                  .build()));
       containers.add(
-          volumeScript(ObjectNames.WAIT_VOLUMES_CONTAINER, "wait")
-              .put("volumeMounts", JsonArray.of(VolumeLayout.SCRIPT_MOUNTS))
-              .build());
+          withAgent(
+              volumeTask(ObjectNames.WAIT_VOLUMES_CONTAINER, AgentCommand.AWAIT_VOLUMES, "wait")
+                  .put("volumeMounts", JsonArray.of(VolumeLayout.SCRIPT_MOUNTS))
+                  .build()));
     }
     spec.pod().initContainers().forEach(user -> containers.add(layout.attachToInit(user)));
     if (layout.refills()) {
       // Runs after the user's init containers, which may provide the devices or access to the
       // files.
+      List<String> places = RefillScript.places(directories.conf(), refilled);
       containers.add(
-          withServerImage(
-                  ObjectNames.REFILL_CONTAINER, RefillScript.command(directories.conf(), refilled))
-              .put("env", SERVER_ENV)
-              .put("volumeMounts", layout.refillMounts())
-              .putUnlessEmpty("volumeDevices", layout.serverDevices())
-              .build());
+          withAgent(
+              running(
+                      ObjectNames.REFILL_CONTAINER,
+                      AgentRuntime.command(AgentCommand.REFILL, places),
+                      RefillScript.command(places))
+                  .put("env", SERVER_ENV)
+                  .put("volumeMounts", layout.refillMounts())
+                  .putUnlessEmpty("volumeDevices", layout.serverDevices())
+                  .build()));
     }
     // Runs last, because the other init containers may erase a volume or change its owner.
     directories
@@ -203,7 +221,7 @@ public record PodTemplate(
   private JsonArray containers(
       VolumeLayout layout, ServerConfig config, ServerDirectories directories) {
     List<JsonValue> containers = new ArrayList<>();
-    containers.add(serverContainer(layout, config, directories));
+    containers.add(withAgent(serverContainer(layout, config, directories)));
     if (spec.monitoring().isEnabled()) {
       containers.add(ExporterSidecar.of(spec, config.servicePort(), security));
     }
@@ -226,16 +244,30 @@ public record PodTemplate(
     if (names.defaults().sandboxesLua()) {
       variables.add(env(LuaSandbox.VARIABLE, "true"));
     }
-    return withServerImage(
-            ObjectNames.INIT_CONTAINER, "bash", "/configmap/" + PersistedKey.INIT_SCRIPT.key())
+    return running(
+            ObjectNames.INIT_CONTAINER,
+            AgentRuntime.command(AgentCommand.WRITE_CONF, List.of()),
+            List.of("bash", "/configmap/" + PersistedKey.INIT_SCRIPT.key()))
         .put("env", JsonArray.of(variables))
         .put("volumeMounts", layout.initMounts())
         .putUnlessEmpty("volumeDevices", layout.initDevices())
         .build();
   }
 
-  private JsonObjectBuilder volumeScript(String name, String task) {
-    return withServerImage(name, "bash", "/configmap/" + PersistedKey.VOLUMES_SCRIPT.key(), task);
+  private JsonObjectBuilder volumeTask(String name, AgentCommand command, String task) {
+    return running(
+        name,
+        AgentRuntime.command(command, List.of()),
+        List.of("bash", "/configmap/" + PersistedKey.VOLUMES_SCRIPT.key(), task));
+  }
+
+  /** Builds a container with the server's image that runs the agent, or else a script. */
+  private JsonObjectBuilder running(String name, List<String> agent, List<String> script) {
+    return withServerImage(name, (agentImage.isPresent() ? agent : script).toArray(String[]::new));
+  }
+
+  private JsonObject withAgent(JsonObject container) {
+    return agentImage.isPresent() ? AgentRuntime.mountedIn(container) : container;
   }
 
   private JsonObject serverContainer(
@@ -247,40 +279,44 @@ public record PodTemplate(
       ports.add(containerPort(one.text(), config.number(one)));
     }
     List<JsonObject> variables =
-        new ArrayList<>(
-            List.of(
-                POD_NAME,
-                env(ServerProbes.VARIABLE, ServerProbes.SCRIPT),
-                env(MigrationAgent.VARIABLE, MigrationAgent.SCRIPT),
-                env(SurplusScript.VARIABLE, SurplusScript.TEXT),
-                env(MigrationAgent.PORT_VARIABLE, String.valueOf(port))));
+        new ArrayList<>(List.of(POD_NAME, env(ServerProbes.VARIABLE, ServerProbes.SCRIPT)));
+    if (agentImage.isEmpty()) {
+      variables.add(env(MigrationAgent.VARIABLE, MigrationAgent.SCRIPT));
+      variables.add(env(SurplusScript.VARIABLE, SurplusScript.TEXT));
+    }
+    variables.add(env(MigrationAgent.PORT_VARIABLE, String.valueOf(port)));
     Optional<Integer> admin = adminPort();
     if (admin.isPresent()) {
       ports.add(containerPort(ObjectNames.ADMIN_PORT, admin.get()));
       variables.add(adminPortVariable(admin.get()));
     }
-    return withServerImage(
-            ObjectNames.SERVER_CONTAINER, ServerStartScript.COMMAND.toArray(String[]::new))
+    return running(
+            ObjectNames.SERVER_CONTAINER, AgentRuntime.SERVER_COMMAND, ServerStartScript.COMMAND)
         .put("ports", JsonArray.of(ports))
         .put("startupProbe", ServerProbes.startup(names, port, probes))
         .put("readinessProbe", ServerProbes.readiness(names, port, probes))
         .put("livenessProbe", ServerProbes.liveness(port, probes))
-        .put("lifecycle", MigrationAgent.lifecycle())
+        .put(
+            "lifecycle",
+            agentImage.isPresent() ? AgentRuntime.lifecycle() : MigrationAgent.lifecycle())
         .put("env", JsonArray.of(variables))
         .put("volumeMounts", layout.serverMounts(directories))
         .putUnlessEmpty("volumeDevices", layout.serverDevices())
         .build();
   }
 
-  /**
-   * Builds a container that runs the server image. All such containers have the same security
-   * context, so that each can read what the others write. They also have the same resources,
-   * because a ResourceQuota requires resources on every container. Init containers run one at a
-   * time, so the pod's total does not grow.
-   */
   private JsonObjectBuilder withServerImage(String name, String... command) {
-    return container(name, spec.image())
-        .put("command", strings(command))
+    return withServerSettings(container(name, spec.image()).put("command", strings(command)));
+  }
+
+  /**
+   * Completes one of the operator's containers. They all have the same security context, so that
+   * each can read what the others write. They also have the same resources, because a ResourceQuota
+   * requires resources on every container. Init containers run one at a time, so the pod's total
+   * does not grow.
+   */
+  private JsonObjectBuilder withServerSettings(JsonObjectBuilder container) {
+    return container
         // The log explains failures that the scripts do not report themselves.
         .put("terminationMessagePolicy", "FallbackToLogsOnError")
         .putUnlessEmpty("resources", ServerResources.of(names, spec, rack))

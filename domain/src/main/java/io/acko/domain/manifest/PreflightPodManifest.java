@@ -67,6 +67,14 @@ public final class PreflightPodManifest {
           "volumeDevices",
           "resizePolicy");
 
+  /** The operator's containers that every preflight pod needs for its server. */
+  private static final Set<String> OWN_CONTAINERS =
+      Set.of(
+          ObjectNames.AGENT_CONTAINER,
+          ObjectNames.INIT_CONTAINER,
+          ObjectNames.DIRECTORIES_CONTAINER,
+          ObjectNames.SERVER_CONTAINER);
+
   private static final Set<String> OMITTED_ANNOTATIONS =
       Set.of(
           ObjectNames.CONFIG_HASH,
@@ -81,6 +89,7 @@ public final class PreflightPodManifest {
   private final DefaultSecurityContext security;
   private final Map<String, String> labels;
   private final ServerConfig config;
+  private final Optional<String> agentImage;
 
   /** The PVC and hostPath volumes, which the preflight pod replaces with emptyDirs. */
   private final List<Volume> replaced;
@@ -89,7 +98,9 @@ public final class PreflightPodManifest {
       ClusterResource owner,
       Rack rack,
       DefaultSecurityContext security,
-      Map<String, String> labels) {
+      Map<String, String> labels,
+      Optional<String> agentImage) {
+    this.agentImage = agentImage;
     this.owner = owner;
     this.labels = labels;
     this.security = security;
@@ -112,8 +123,45 @@ public final class PreflightPodManifest {
       ClusterResource owner,
       Rack rack,
       DefaultSecurityContext security,
-      Map<String, String> labels) {
-    return new PreflightPodManifest(owner, rack, security, labels).build();
+      Map<String, String> labels,
+      Optional<String> agentImage) {
+    return new PreflightPodManifest(owner, rack, security, labels, agentImage).build();
+  }
+
+  /**
+   * Returns the pod that tests an {@link AgentImage}, in its small sizes. It has none of the user's
+   * containers, because the user has not asked for a test. It has no deadline, so that the kubelet
+   * goes on trying to pull the image.
+   */
+  static List<Manifest> ofAgent(
+      ClusterResource owner, Rack rack, DefaultSecurityContext security, String image) {
+    ObjectNames names = owner.names();
+    JsonObject full = of(owner, rack, security, Map.of(), Optional.of(image)).fullSize().body();
+    JsonObject annotations = full.map("metadata").map("annotations");
+    JsonObject spec =
+        onlyOwn(onlyOwn(full.map("spec"), "initContainers"), "containers")
+            .without("activeDeadlineSeconds");
+    return PreflightSize.ALL.stream()
+        .map(size -> size.applyTo(spec))
+        .distinct()
+        .map(
+            small ->
+                Manifest.owned(
+                    owner,
+                    names.preflightPod(
+                        AgentImage.testDigest(
+                            image, JsonDigest.of(JsonArray.of(small, annotations)))),
+                    ManifestFragments.labels(Map.of(), names.preflightLabels()),
+                    annotations,
+                    JsonObject.of("spec", small)))
+        .toList();
+  }
+
+  private static JsonObject onlyOwn(JsonObject spec, String list) {
+    return spec.with(
+        list,
+        JsonArray.of(
+            spec.objects(list).filter(one -> OWN_CONTAINERS.contains(name(one))).toList()));
   }
 
   /**
@@ -143,7 +191,7 @@ public final class PreflightPodManifest {
   private PreflightPods build() {
     ObjectNames names = owner.names();
     JsonObject template =
-        new PodTemplate(names, owner.spec(), rack, Optional.empty(), security).build();
+        new PodTemplate(names, owner.spec(), rack, Optional.empty(), security, agentImage).build();
     JsonObject real = template.map("spec");
     PreflightConf adapter =
         new PreflightConf(
@@ -209,7 +257,12 @@ public final class PreflightPodManifest {
                     .map(
                         one ->
                             new PodTemplate(
-                                owner.names(), applied, one, Optional.empty(), security)))
+                                owner.names(),
+                                applied,
+                                one,
+                                Optional.empty(),
+                                security,
+                                agentImage)))
         .filter(template -> resources(template.podSpec()).equals(resources(real)))
         .isPresent();
   }
@@ -273,7 +326,7 @@ public final class PreflightPodManifest {
       if (name(init).equals(ObjectNames.REFILL_CONTAINER)) {
         continue; // The preflight pod has no records to empty.
       }
-      if (Set.of(ObjectNames.INIT_CONTAINER, ObjectNames.DIRECTORIES_CONTAINER).contains(name(init))
+      if (OWN_CONTAINERS.contains(name(init))
           || !init.map("securityContext").isTrue("privileged")) {
         containers.add(container(init));
       }

@@ -8,6 +8,7 @@ import io.acko.domain.spec.ObjectNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The script of the init container that empties a pod's data files and devices for a refill (ADR
@@ -33,13 +34,19 @@ final class RefillScript {
 
   private RefillScript() {}
 
+  /** Returns the command for the result of {@link #places}. */
+  static List<String> command(List<String> places) {
+    return Stream.concat(
+            Stream.of("bash", "-c", TEXT, ObjectNames.REFILL_CONTAINER), places.stream())
+        .toList();
+  }
+
   /**
-   * Returns the command, with {@code NAMESPACE=PATH} for each data file and device of the given
-   * Aerospike namespaces, including shadow files and shadow devices.
+   * Returns {@code NAMESPACE=PATH} for each data file and device of the given Aerospike namespaces,
+   * including shadow files and shadow devices.
    */
-  static String[] command(ConfFile conf, List<String> namespaces) {
-    List<String> command =
-        new ArrayList<>(List.of("bash", "-c", TEXT, ObjectNames.REFILL_CONTAINER));
+  static List<String> places(ConfFile conf, List<String> namespaces) {
+    List<String> places = new ArrayList<>();
     for (ConfBlock namespace : conf.blocks("namespace")) {
       String name = String.join(" ", namespace.label());
       new ConfFile(namespace.items())
@@ -47,8 +54,8 @@ final class RefillScript {
               .filter(_ -> namespaces.contains(name))
               .flatMap(engine -> engine.settings("file", "device"))
               .flatMap(setting -> setting.values().stream())
-              .forEach(path -> command.add(name + "=" + path));
+              .forEach(path -> places.add(name + "=" + path));
     }
-    return command.toArray(String[]::new);
+    return places;
   }
 }

@@ -63,7 +63,8 @@ public record SchedulingConstraints(
   /** Returns the constraints that a valid spec gives the pods of a rack. */
   public static SchedulingConstraints of(
       ObjectNames names, ClusterSpec spec, Rack rack, DefaultSecurityContext security) {
-    return read(new PodTemplate(names, spec, rack, Optional.empty(), security).podSpec());
+    return read(
+        new PodTemplate(names, spec, rack, Optional.empty(), security, Optional.empty()).podSpec());
   }
 
   /**

@@ -30,6 +30,7 @@ public final class StatefulSetManifest {
    * The desired StatefulSet.
    *
    * @param claimTemplates the result of {@link #claimTemplates}
+   * @param agentImage the result of {@link AgentImage#of}
    */
   public static Manifest of(
       ClusterResource owner,
@@ -38,7 +39,8 @@ public final class StatefulSetManifest {
       JsonObject annotations,
       Optional<VolumeInitMarker> mark,
       DefaultSecurityContext security,
-      JsonArray claimTemplates) {
+      JsonArray claimTemplates,
+      Optional<String> agentImage) {
     ObjectNames names = owner.names();
     return ManifestFragments.owned(
         owner,
@@ -47,6 +49,7 @@ public final class StatefulSetManifest {
             new TreeMap<>(),
             annotations
                 .overlaidBy(security.profile().annotations())
+                .overlaidBy(AgentImage.annotations(agentImage))
                 .overlaidBy(RecordedDefaults.annotations(owner))),
         JsonObject.build()
             .put("serviceName", names.headlessService().name())
@@ -54,7 +57,9 @@ public final class StatefulSetManifest {
             .put("podManagementPolicy", owner.spec().pod().podManagementPolicy().text())
             .put("updateStrategy", JsonObject.of("type", "OnDelete"))
             .put("selector", ManifestFragments.podSelector(names))
-            .put("template", new PodTemplate(names, owner.spec(), rack, mark, security).build())
+            .put(
+                "template",
+                new PodTemplate(names, owner.spec(), rack, mark, security, agentImage).build())
             .putUnlessEmpty("volumeClaimTemplates", claimTemplates));
   }
 

@@ -9,7 +9,6 @@ import io.acko.domain.pod.start.OrderLines;
 import io.acko.domain.pod.witness.UnwatchedMark;
 import java.time.Duration;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * The first process of a server container that has an agent. It lets the agent prepare a start,
@@ -21,9 +20,6 @@ import java.util.stream.Collectors;
  * Meanwhile its files have the {@link UnwatchedMark}.
  */
 public final class SupervisorScript {
-  /** The variable of the container that has the result of {@link #agentCommand}. */
-  public static final String AGENT_VARIABLE = "ACKO_AGENT";
-
   /** The longest time by which the agent delays the server's SIGTERM. */
   private static final Duration LAST_CHECK_TIMEOUT = Duration.ofSeconds(2);
 
@@ -33,17 +29,20 @@ public final class SupervisorScript {
   /** How long an agent may need for its first report. With a low CPU limit, a JVM starts slowly. */
   private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
 
-  // The kubelet rewrites "$$" and "$(NAME)" in a command, so the script must contain neither.
   private static final ShellScript SCRIPT =
       ShellScript.load(SupervisorScript.class, "supervisor.sh");
 
   private SupervisorScript() {}
 
-  /** Returns the text for {@code bash -c}. Its arguments are the server and its options. */
-  public static String text() {
+  /**
+   * Returns the text of the script. Its arguments are the server and its options.
+   *
+   * @param launcher the path of the script from {@link AgentLauncher}
+   */
+  public static String text(String launcher) {
     return SCRIPT.render(
         Map.ofEntries(
-            Map.entry("AGENT_VARIABLE", AGENT_VARIABLE),
+            Map.entry("AGENT", AgentLauncher.quoted(launcher)),
             Map.entry("COUNTS_FILE", PersistedKey.TIMEOUT_COUNTS.key()),
             Map.entry("PREPARE", AgentCommand.PREPARE.word()),
             Map.entry("WATCH", AgentCommand.WATCH.word()),
@@ -69,14 +68,5 @@ public final class SupervisorScript {
             Map.entry("NEVER_STARTED", PodProblem.NEVER_STARTED),
             Map.entry("LOCK_FUNCTION", ShellScript.LOCK_FUNCTION),
             Map.entry("FILE_IN_USE", StartFailures.FILE_IN_USE)));
-  }
-
-  /** Returns the command that starts the agent, quoted for bash. */
-  public static String agentCommand(AgentLauncher agent) {
-    return agent.words().stream().map(SupervisorScript::quoted).collect(Collectors.joining(" "));
-  }
-
-  private static String quoted(String word) {
-    return word.matches("[-+=:./\\w]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

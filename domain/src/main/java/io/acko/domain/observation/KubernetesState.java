@@ -27,6 +27,7 @@ import java.util.function.Consumer;
  * @param openShift whether the API server has the security context constraints of OpenShift
  * @param backups the backups, restores and schedules that name the cluster
  * @param operator where the operator runs; unknown to the CLI
+ * @param operatorImage the image from which new pods can copy their agent; unknown to the CLI
  * @param evictedPods the database pods that the watch has seen being evicted; they may no longer
  *     exist
  * @param forceDeletedPods the database pods that the watch has seen being deleted without a grace
@@ -47,6 +48,7 @@ public record KubernetesState(
     boolean openShift,
     List<BackupResource> backups,
     Optional<OperatorLocation> operator,
+    Optional<String> operatorImage,
     Set<Uid> evictedPods,
     Set<Uid> forceDeletedPods,
     Optional<SuccessorFacts> successors,
@@ -106,6 +108,10 @@ public record KubernetesState(
     return with(copy -> copy.operator = Optional.of(location));
   }
 
+  KubernetesState withOperatorImage(Optional<String> image) {
+    return with(copy -> copy.operatorImage = image);
+  }
+
   KubernetesState withEvictedPods(Set<Uid> uids) {
     return with(copy -> copy.evictedPods = Set.copyOf(uids));
   }
@@ -139,6 +145,7 @@ public record KubernetesState(
     private boolean openShift = openShift();
     private List<BackupResource> backups = backups();
     private Optional<OperatorLocation> operator = operator();
+    private Optional<String> operatorImage = operatorImage();
     private Set<Uid> evictedPods = evictedPods();
     private Set<Uid> forceDeletedPods = forceDeletedPods();
     private Optional<SuccessorFacts> successors = successors();
@@ -156,6 +163,7 @@ public record KubernetesState(
           openShift,
           backups,
           operator,
+          operatorImage,
           evictedPods,
           forceDeletedPods,
           successors,

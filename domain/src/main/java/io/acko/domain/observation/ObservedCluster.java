@@ -47,6 +47,7 @@ public record ObservedCluster(
             /* openShift= */ false,
             /* backups= */ List.of(),
             /* operator= */ Optional.empty(),
+            /* operatorImage= */ Optional.empty(),
             /* evictedPods= */ Set.of(),
             /* forceDeletedPods= */ Set.of(),
             /* successors= */ Optional.empty(),
@@ -226,6 +227,11 @@ public record ObservedCluster(
 
   public ObservedCluster withOpenShift(boolean openShift) {
     return with(kubernetes.withOpenShift(openShift));
+  }
+
+  /** Sets the image from which new pods can copy their agent. */
+  public ObservedCluster withOperatorImage(Optional<String> image) {
+    return with(kubernetes.withOperatorImage(image));
   }
 
   public ObservedCluster withOperator(OperatorLocation location) {

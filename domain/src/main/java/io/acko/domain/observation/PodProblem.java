@@ -60,6 +60,7 @@ public record PodProblem(
   private static final Set<String> QUOTED =
       Set.of(
           ObjectNames.SERVER_CONTAINER,
+          ObjectNames.AGENT_CONTAINER,
           ObjectNames.INIT_CONTAINER,
           ObjectNames.DIRECTORIES_CONTAINER,
           ObjectNames.REFILL_CONTAINER,

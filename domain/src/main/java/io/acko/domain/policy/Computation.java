@@ -79,22 +79,27 @@ public sealed interface Computation<T> {
       JsonObject annotations,
       Optional<VolumeInitMarker> mark,
       DefaultSecurityContext security,
-      JsonArray claimTemplates)
+      JsonArray claimTemplates,
+      Optional<String> agentImage)
       implements Computation<Manifest> {
     @Override
     public Manifest compute() {
       return StatefulSetManifest.of(
-          owner, rack, replicas, annotations, mark, security, claimTemplates);
+          owner, rack, replicas, annotations, mark, security, claimTemplates, agentImage);
     }
   }
 
   /** Builds the preflight pod of a rack. */
   record PreflightPod(
-      ClusterResource owner, Rack rack, DefaultSecurityContext security, Map<String, String> labels)
+      ClusterResource owner,
+      Rack rack,
+      DefaultSecurityContext security,
+      Map<String, String> labels,
+      Optional<String> agentImage)
       implements Computation<PreflightPods> {
     @Override
     public PreflightPods compute() {
-      return PreflightPodManifest.of(owner, rack, security, labels);
+      return PreflightPodManifest.of(owner, rack, security, labels, agentImage);
     }
   }
 

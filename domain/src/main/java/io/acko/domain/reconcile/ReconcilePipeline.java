@@ -15,6 +15,7 @@ import io.acko.domain.policy.lifecycle.DeletionPolicy;
 import io.acko.domain.policy.lifecycle.DeletionProtectionPolicy;
 import io.acko.domain.policy.lifecycle.HibernationPolicy;
 import io.acko.domain.policy.lifecycle.TemplateSnapshotPolicy;
+import io.acko.domain.policy.preflight.AgentImageTrial;
 import io.acko.domain.policy.preflight.PreflightCleanupPolicy;
 import io.acko.domain.policy.preflight.PreflightPodPolicy;
 import io.acko.domain.policy.preflight.PreflightResultPolicy;
@@ -138,6 +139,7 @@ final class ReconcilePipeline {
         }
         publishMinimum(plan);
         disrupt(plan);
+        plan.addIndependent(AgentImageTrial::createPod, FINALIZER, NETWORK_CREATION);
       }
       case HIBERNATED -> {
         validate(plan);

@@ -172,6 +172,12 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   /** The emptyDir for the directories that the server writes to and that no other volume has. */
   public static final String WRITABLE_VOLUME = "aerospike-writable";
 
+  /** The init container that copies the agent from the operator's image, and its volume. */
+  public static final String AGENT_CONTAINER = "aerospike-acko-runtime";
+
+  /** Where the operator's containers mount that volume. */
+  public static final String AGENT_DIRECTORY = "/opt/acko-pod";
+
   public static final String EXPORTER_CONTAINER = "aerospike-prometheus-exporter";
 
   /** The container of a preflight pod that scrapes the exporter. */

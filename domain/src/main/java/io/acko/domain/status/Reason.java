@@ -1034,6 +1034,11 @@ public enum Reason implements ApiEnum {
       Category.REVISION,
       "older pods run server 8.2 or later, which is silent while it waits for other servers; their probes take that for a hang, and end the server",
       "run acko restart with the name of the cluster; it has the same safety checks as any rolling restart"),
+  AGENT_IMAGE_UNUSABLE(
+      "AgentImageUnusable",
+      Category.REVISION,
+      "a test pod does not start with the operator's image, so the cluster keeps its pod template; it runs and changes as before",
+      "remove the cause that the message quotes; for a private registry, add its pull secret to the pods' service account, which restarts no pod"),
   OPERATOR_UPGRADED(
       "OperatorUpgraded",
       Category.REVISION,

@@ -2,14 +2,12 @@
 ulimit -Sn 1048576 2>/dev/null || ulimit -Sn hard
 # The server dumps no core as PID 1, and must not as a child either.
 ulimit -Sc 0
-# The command is not in this text, so that a kill by its pattern misses this process.
-declare -a agent
-eval "agent=($__AGENT_VARIABLE__)"
+agent=__AGENT__
 unanswered=__UNANSWERED_FILE__
 
 # The order has one value on each line. It comes through a pipe, because the disk may be full.
 trap 'kill -KILL $! 2>/dev/null; exit 143' TERM INT
-mapfile -t order < <(exec "${agent[@]}" __PREPARE__)
+mapfile -t order < <(exec "$agent" __PREPARE__)
 wait $! || { echo "aerospike-start: the agent has failed with the exit code $?, so no server starts"; exit 1; }
 [[ ${order[0]} != __END_ORDER__ ]] || exit 0
 [[ ${order[0]} == __START_ORDER__ ]] || { echo "aerospike-start: the agent has given no order, so no server starts"; exit 1; }
@@ -58,7 +56,7 @@ exec 3> >(
 reporter=$!
 
 # A frozen process ignores every signal but KILL, so the time limits and keep_agent use that one.
-run_agent_for() { timeout -s KILL "$1" "${agent[@]}" "${@:2}" 2>&1; } 2>/dev/null
+run_agent_for() { timeout -s KILL "$1" "$agent" "${@:2}" 2>&1; } 2>/dev/null
 # The agent reports the text of its mark once a second. A device is written only after the server has
 # responded, and so has accepted its header.
 mark=unknown
@@ -76,7 +74,7 @@ note_absence() { ! kill -0 "$server" || { true >> __COUNTS_FILE__; store_mark __
 keep_agent() {
   trap 'kill -KILL $!; wait; note_absence; exit 0' TERM
   while kill -0 "$server"; do
-    exec 4< <(exec "${agent[@]}" __WATCH__ "${order[@]}" 2>&5)
+    exec 4< <(exec "$agent" __WATCH__ "${order[@]}" 2>&5)
     # An agent may be slow to start. Once it has reported, a silence ends it.
     patience=__SILENCES_AT_START__
     while ((patience > 0)); do
@@ -132,5 +130,5 @@ request=$?
 if ((code == 0)); then run_agent_for __AFTER_SHUTDOWN_SECONDS__ __AFTER_SHUTDOWN__ "${order[@]}"; fi
 await_end "$reporter"
 # The container goes on, because the kubelet would delay its restart, and report a failure.
-if [[ $request == __START_AGAIN_CODE__ && ! $is_stopping ]]; then exec bash -c "$BASH_EXECUTION_STRING" "$0" "$@"; fi
+if [[ $request == __START_AGAIN_CODE__ && ! $is_stopping ]]; then exec bash "$0" "$@"; fi
 exit "$code"

@@ -14,7 +14,8 @@ public final class InitScripts {
   /** Returns the arguments that the container for a refill gets for this configuration. */
   public static List<String> refillArguments(String conf, List<String> namespaces) {
     List<String> command =
-        List.of(RefillScript.command(ConfParser.parse(conf).known().orElseThrow(), namespaces));
+        RefillScript.command(
+            RefillScript.places(ConfParser.parse(conf).known().orElseThrow(), namespaces));
     return command.subList(4, command.size());
   }
 }

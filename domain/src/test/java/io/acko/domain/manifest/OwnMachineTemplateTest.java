@@ -92,7 +92,8 @@ class OwnMachineTemplateTest {
             spec,
             spec.racks().getFirst(),
             Optional.empty(),
-            new DefaultSecurityContext(PodProfile.NON_ROOT, false))
+            new DefaultSecurityContext(PodProfile.NON_ROOT, false),
+            Optional.empty())
         .build();
   }
 

@@ -220,7 +220,8 @@ class PodTemplateTest {
     Rack rack = spec.racks().getFirst();
     Optional<VolumeInitMarker> mark =
         VolumeInitMarker.of(Clusters.resource(spec), rack, Optional.empty());
-    return new PodTemplate(new ObjectNames(Clusters.KEY), spec, rack, mark, security)
+    return new PodTemplate(
+            new ObjectNames(Clusters.KEY), spec, rack, mark, security, Optional.empty())
         .build()
         .map("spec");
   }
@@ -230,7 +231,11 @@ class PodTemplateTest {
     ObservedCluster observed = Clusters.bare(Clusters.resource(spec)).withOpenShift(openShift);
     Rack rack = spec.racks().getFirst();
     return PreflightPodManifest.of(
-            observed.resource(), rack, DefaultSecurityContext.of(observed, rack), Map.of())
+            observed.resource(),
+            rack,
+            DefaultSecurityContext.of(observed, rack),
+            Map.of(),
+            Optional.empty())
         .fullSize()
         .body()
         .map("spec");

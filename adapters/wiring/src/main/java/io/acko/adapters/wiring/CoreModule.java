@@ -3,6 +3,7 @@ package io.acko.adapters.wiring;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
+import io.acko.application.observer.OperatorImageObserver;
 import io.acko.application.observer.TemplateResolvingObserver;
 import io.acko.application.observer.UnwatchedResourceObserver;
 import io.acko.application.port.kubernetes.ClusterObserver;
@@ -18,6 +19,7 @@ import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.reconcile.ReconcilePlanner;
+import java.util.Optional;
 
 /**
  * Wires the reconcile use case to its ports. {@code acko run} combines it with the modules of the
@@ -25,8 +27,15 @@ import io.acko.domain.reconcile.ReconcilePlanner;
  */
 public final class CoreModule extends AbstractModule {
   private final ReconcilePlanner reconciliation;
+  private final Optional<String> image;
 
-  public CoreModule(ReconcilePlanner reconciliation) {
+  /**
+   * Creates the module.
+   *
+   * @param image the operator's own image, if it is known
+   */
+  public CoreModule(ReconcilePlanner reconciliation, Optional<String> image) {
+    this.image = image;
     this.reconciliation = reconciliation;
   }
 
@@ -47,7 +56,9 @@ public final class CoreModule extends AbstractModule {
     return new ReconcileCluster(
         reconciliation,
         new UnwatchedResourceObserver(
-            new TemplateResolvingObserver(observer, templates, time), unwatchedReader),
+            new TemplateResolvingObserver(
+                new OperatorImageObserver(observer, image), templates, time),
+            unwatchedReader),
         unwatchedReader,
         latest,
         probe,

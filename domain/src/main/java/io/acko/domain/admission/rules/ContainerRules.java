@@ -18,6 +18,7 @@ final class ContainerRules {
   private static final Set<String> RESERVED =
       Set.of(
           ObjectNames.SERVER_CONTAINER,
+          ObjectNames.AGENT_CONTAINER,
           ObjectNames.INIT_CONTAINER,
           ObjectNames.DIRECTORIES_CONTAINER,
           ObjectNames.VOLUMES_CONTAINER,

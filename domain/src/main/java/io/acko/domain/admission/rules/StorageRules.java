@@ -21,6 +21,7 @@ final class StorageRules {
           "aerospike-config",
           "aerospike-config-map",
           ObjectNames.WRITABLE_VOLUME,
+          ObjectNames.AGENT_CONTAINER,
           "aerospike-order",
           ObjectNames.REFILL_CONTAINER,
           "aerospike-readiness-gate",

@@ -20,8 +20,12 @@ final class VolumeMountRules {
   private static final Map<String, Set<String>> RESERVED =
       Map.of(
           ObjectNames.SERVER_CONTAINER,
-              Set.of("/etc/aerospike", ObjectNames.MIGRATION_HOLD_DIRECTORY),
-          ObjectNames.INIT_CONTAINER, Set.of("/etc/aerospike", "/configmap"));
+              Set.of(
+                  "/etc/aerospike",
+                  ObjectNames.MIGRATION_HOLD_DIRECTORY,
+                  ObjectNames.AGENT_DIRECTORY),
+          ObjectNames.INIT_CONTAINER,
+              Set.of("/etc/aerospike", "/configmap", ObjectNames.AGENT_DIRECTORY));
 
   static final List<ValidationRule> ALL =
       List.of(

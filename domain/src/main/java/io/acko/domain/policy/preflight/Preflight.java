@@ -8,6 +8,7 @@ import io.acko.domain.breaker.BreakerOpenState;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.AgentImage;
 import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.PreflightPodManifest;
 import io.acko.domain.manifest.PreflightPods;
@@ -169,7 +170,8 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
                 observed.resource().withoutObservedState(),
                 rack,
                 DefaultSecurityContext.of(observed, rack),
-                InheritedLabels.ofPreflight(observed)));
+                InheritedLabels.ofPreflight(observed),
+                AgentImage.of(observed)));
     return new Preflight(observed, rack, sizes);
   }
 

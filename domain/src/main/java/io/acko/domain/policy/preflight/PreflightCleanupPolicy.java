@@ -6,6 +6,7 @@ import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Deletes the preflight pods, which test a change before it is applied, when they are no longer
@@ -16,12 +17,21 @@ public final class PreflightCleanupPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
     List<ObservedPod> pods = context.observed().preflight().pods();
-    List<String> needed = pods.isEmpty() ? List.of() : needed(context);
+    List<String> needed =
+        pods.isEmpty()
+            ? List.of()
+            : Stream.concat(needed(context).stream(), ofAgentImage(context).stream()).toList();
     return PolicyResult.of(
         pods.stream()
             .filter(pod -> !pod.terminating() && !needed.contains(pod.name()))
             .<WriteStep>map(pod -> WriteStep.Delete.of(pod, "the preflight has ended"))
             .toList());
+  }
+
+  private static List<String> ofAgentImage(ReconcileContext context) {
+    return AgentImageTrial.of(context.observed())
+        .map(trial -> trial.podsToKeep(context.now()))
+        .orElse(List.of());
   }
 
   private static List<String> needed(ReconcileContext context) {

@@ -3,6 +3,7 @@ package io.acko.domain.policy.preflight;
 import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.Quantity;
+import io.acko.domain.manifest.AgentImage;
 import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.PreflightPodManifest;
 import io.acko.domain.manifest.SchedulingConstraints;
@@ -139,7 +140,8 @@ record UntestedRepair(ObservedCluster observed, Rack rack, Manifest test) {
                                     earlier,
                                     one,
                                     DefaultSecurityContext.of(observed, rack),
-                                    Map.of())
+                                    Map.of(),
+                                    AgentImage.of(observed))
                                 .fullSize()));
   }
 

@@ -5,6 +5,7 @@ import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.AgentImage;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.CopiedRack;
 import io.acko.domain.observation.ObservedCluster;
@@ -46,7 +47,8 @@ final class ConfigMapSteps {
     List<String> existingPods = existingPods(context);
 
     JsonObject backup =
-        StatusBackup.annotations(context.observed(), context.operatorState().operation());
+        StatusBackup.annotations(context.observed(), context.operatorState().operation())
+            .overlaidBy(AgentImage.annotations(AgentImage.of(context.observed())));
     JsonObject refillDue =
         PlannedRefills.isDue(context.observed(), context.operatorState())
             ? JsonObject.of(StartupFiles.REFILL_DUE, "true")

@@ -4,6 +4,7 @@ import io.acko.domain.api.Provisional;
 import io.acko.domain.disruption.facts.ScaleUpStep;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.AgentImage;
 import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.manifest.StatefulSetManifest;
@@ -156,7 +157,8 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
                 annotations(context, rack),
                 VolumeInitMarker.of(owner, rack, existing),
                 security,
-                StatefulSetManifest.claimTemplates(owner, rack, existing, security.profile())));
+                StatefulSetManifest.claimTemplates(owner, rack, existing, security.profile()),
+                AgentImage.of(context.observed())));
   }
 
   private static JsonObject annotations(ReconcileContext context, Rack rack) {

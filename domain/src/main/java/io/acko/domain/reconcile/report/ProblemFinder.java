@@ -58,6 +58,7 @@ final class ProblemFinder {
     all.addAll(PdbProblems.of(input));
     TakeoverProblem.of(input).ifPresent(all::add);
     OlderProbesProblem.of(input).ifPresent(all::add);
+    AgentImageProblem.of(input).ifPresent(all::add);
     all.addAll(notes(input, health));
     all.addAll(DeletedPvcProblems.of(input));
     all.addAll(failedExpansions(input.observed()));

@@ -2,6 +2,7 @@ package io.acko.adapters.crd.mapping;
 
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.Timestamps;
+import io.acko.domain.manifest.AgentRuntime;
 import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.manifest.SurplusScript;
 import io.acko.domain.observation.AppliedSettings;
@@ -153,7 +154,7 @@ public final class PodMapping {
         container.nonEmptyText("containerID"),
         AppliedSettings.of(this::annotation, copiedConfigHash()),
         reportedMissingData,
-        named(server, "env", SurplusScript.VARIABLE).isPresent(),
+        AgentRuntime.isIn(spec) || named(server, "env", SurplusScript.VARIABLE).isPresent(),
         ServerProbes.sparesWaitingServer(server),
         Math.max(0, container.integer("restartCount").orElse(0) - (reportedMissingData ? 1 : 0)));
   }

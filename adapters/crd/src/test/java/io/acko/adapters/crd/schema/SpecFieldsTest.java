@@ -176,7 +176,8 @@ class SpecFieldsTest {
                 spec,
                 rack,
                 Optional.empty(),
-                new DefaultSecurityContext(PodProfile.NON_ROOT, /* openShift= */ false))
+                new DefaultSecurityContext(PodProfile.NON_ROOT, /* openShift= */ false),
+                Optional.empty())
             .build();
     JsonObject metadata = template.map("metadata");
     JsonObject annotations =

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.pod.RealPod;
 import io.acko.domain.api.PersistedKey;
-import io.acko.domain.manifest.AgentLauncher;
+import io.acko.domain.manifest.AgentRuntime;
 import io.acko.domain.manifest.ScriptedNode;
 import io.acko.domain.pod.AgentCommand;
 import io.acko.domain.pod.PodPaths;
@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -94,7 +95,7 @@ class AgentCommandsTest {
     ScriptedNode second = new ScriptedNode(2, node.port());
     ScriptedNode third = new ScriptedNode(3, node.port());
 
-    try (AgentContainer hook = new AgentContainer(pod, AgentContainer.LAUNCHER.hook())) {
+    try (AgentContainer hook = start(AgentCommand.LEAVE)) {
       assertThat(hook.exitCode()).as(hook.log()).isZero();
     } finally {
       second.close();
@@ -104,19 +105,23 @@ class AgentCommandsTest {
   }
 
   @Test
-  void programRefusesToWatchWithoutAnOrder() throws Exception {
-    AgentLauncher moved = AgentContainer.LAUNCHER;
-    AgentLauncher real =
-        new AgentLauncher(moved.java(), moved.classPath(), AgentMain.class.getName());
+  void installedProgramRefusesToWatchWithoutAnOrder() throws Exception {
+    Path directory = pod.path("/installed");
+    assertThat(AgentInstaller.run(directory, System.err)).isZero();
+    assertThat(AgentInstaller.run(directory, System.err)).as("after a reboot").isZero();
+    String launcher = directory.resolve(AgentRuntime.LAUNCHER).toString();
 
     try (AgentContainer container =
-        new AgentContainer(pod, real.command(AgentCommand.WATCH, List.of()))) {
+        new AgentContainer(pod, List.of(launcher, AgentCommand.WATCH.word()))) {
       assertThat(container.exitCode()).isEqualTo(Agent.WRONG_USE);
       assertThat(container.log()).startsWith("aerospike-agent: the arguments must be");
     }
   }
 
   private AgentContainer start(AgentCommand command, String... arguments) throws IOException {
-    return new AgentContainer(pod, AgentContainer.LAUNCHER.command(command, List.of(arguments)));
+    return new AgentContainer(
+        pod,
+        Stream.concat(Stream.of(AgentContainer.launcher(pod), command.word()), Stream.of(arguments))
+            .toList());
   }
 }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.pod.RealPod;
 import io.acko.domain.manifest.AgentLauncher;
 import io.acko.domain.manifest.MigrationAgent;
-import io.acko.domain.manifest.SupervisorScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -33,7 +33,6 @@ final class AgentContainer implements AutoCloseable {
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     Map<String, String> variables = process.environment();
     variables.put(MovedAgent.ROOT, pod.path("/").toString());
-    variables.put(SupervisorScript.AGENT_VARIABLE, SupervisorScript.agentCommand(LAUNCHER));
     variables.put("POD_NAME", pod.ports().pod().name());
     variables.put(MigrationAgent.PORT_VARIABLE, String.valueOf(pod.ports().pod().servicePort()));
     // No JVM starts that reads one of these.
@@ -41,6 +40,13 @@ final class AgentContainer implements AutoCloseable {
       variables.put(name, "-XX:+NoSuchOption");
     }
     first = process.start();
+  }
+
+  /** Writes the script that runs a {@link MovedAgent}, and returns its path. */
+  static String launcher(RealPod pod) throws IOException {
+    Path script = Files.writeString(pod.path("/launcher"), LAUNCHER.script());
+    return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"))
+        .toString();
   }
 
   static void await(Callable<Boolean> condition) throws Exception {

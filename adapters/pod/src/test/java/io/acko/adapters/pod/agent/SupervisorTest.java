@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.pod.RealPod;
 import io.acko.application.pod.witness.UnwatchedMarks;
 import io.acko.domain.api.PersistedKey;
-import io.acko.domain.manifest.AgentLauncher;
 import io.acko.domain.manifest.ScriptedNode;
 import io.acko.domain.manifest.SupervisorScript;
 import io.acko.domain.observation.PodProblem;
@@ -225,20 +224,20 @@ class SupervisorTest {
     }
   }
 
-  @Test
-  void kubeletRewritesNothingInTheScript() {
-    assertThat(SupervisorScript.text()).doesNotContain("$$", "$(");
-    assertThat(SupervisorScript.agentCommand(new AgentLauncher("java", "lib/*", "Main")))
-        .contains(" 'lib/*' ");
-  }
-
   private AgentContainer start(String server) throws IOException {
     String script =
-        SupervisorScript.text()
+        SupervisorScript.text(AgentContainer.launcher(pod))
             .replaceAll("/(etc/aerospike|dev/termination-log)", directory + "$0");
     String movedServer = server.replace("\"$2\"", "\"" + directory + "$2\"");
     return new AgentContainer(
-        pod, List.of("bash", "-c", script, "start", "bash", "-c", movedServer, "asd"));
+        pod,
+        List.of(
+            "bash",
+            Files.writeString(pod.path("/supervisor"), script).toString(),
+            "bash",
+            "-c",
+            movedServer,
+            "asd"));
   }
 
   private boolean exists(PersistedKey file) {

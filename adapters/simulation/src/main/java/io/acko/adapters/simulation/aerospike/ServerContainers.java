@@ -25,7 +25,6 @@ import io.acko.application.pod.start.AwaitResponse;
 import io.acko.application.pod.start.PrepareServer;
 import io.acko.application.pod.start.RecordShutdown;
 import io.acko.domain.api.PersistedKey;
-import io.acko.domain.manifest.SurplusScript;
 import io.acko.domain.observation.StartFailures;
 import io.acko.domain.pod.start.StartOrder;
 import io.acko.domain.pod.witness.UnwatchedMark;
@@ -152,9 +151,7 @@ final class ServerContainers {
   private void prepare(Run run) {
     // The start script of version 0.1.0 discards no records.
     Function<PodPorts, PodTask<?>> discardSurplus =
-        spec(run.pod).hasVariable(SurplusScript.VARIABLE)
-            ? DiscardSurplus::new
-            : _ -> PodTask.of(List.of());
+        spec(run.pod).keepsWitness() ? DiscardSurplus::new : _ -> PodTask.of(List.of());
     agents.run(
         run.pod,
         ObjectNames.SERVER_CONTAINER,

@@ -11,7 +11,6 @@ import io.acko.application.pod.witness.CheckLastDeletes;
 import io.acko.application.pod.witness.KeepWitness;
 import io.acko.application.pod.witness.MarkMissedWrites;
 import io.acko.application.pod.witness.RecordWitness;
-import io.acko.domain.manifest.SurplusScript;
 import io.acko.domain.spec.ObjectNames;
 import java.util.function.Consumer;
 
@@ -56,8 +55,7 @@ final class WitnessKeepers {
         _ -> {});
   }
 
-  /** The pods of the Go operator and of version 0.1.0 do not. */
   private boolean keepsWitness(StoredObject pod) {
-    return new ServerPodSpec(store, pod).hasVariable(SurplusScript.VARIABLE);
+    return new ServerPodSpec(store, pod).keepsWitness();
   }
 }

@@ -32,6 +32,7 @@ public final class SimulatedOperator {
   private final Duration downtime = Duration.ofSeconds(3);
   private KubernetesPorts.Connector connector = this::inMemoryPorts;
   private ReconcileDelays delays = ReconcileDelays.DEFAULT;
+  private Optional<String> image = Optional.of("acko:simulated");
   private final List<Module> overrides = new ArrayList<>();
   private Supplier<Duration> slowness = () -> Duration.ZERO;
   private long writesBegun;
@@ -79,6 +80,15 @@ public final class SimulatedOperator {
   /** Sets the poll interval from the next start of the operator on. */
   public void setPollInterval(Duration interval) {
     delays = new ReconcileDelays(delays.stabilityWindow(), delays.scaleDownDelay(), interval);
+  }
+
+  /** Sets the operator's own image from its next start on. Without one, new pods run scripts. */
+  public void setImage(Optional<String> name) {
+    image = name;
+  }
+
+  Optional<String> image() {
+    return image;
   }
 
   public void start() {

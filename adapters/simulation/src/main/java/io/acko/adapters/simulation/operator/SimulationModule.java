@@ -39,7 +39,9 @@ public final class SimulationModule extends AbstractModule {
   /** Wires the same core as {@code acko run} for one process of the simulated operator. */
   Wired wire(ReconcilePlanner planner) {
     return Injectors.wire(
-        Modules.combine(new CoreModule(planner), this), operator.overrides(), Wired.class);
+        Modules.combine(new CoreModule(planner, operator.image()), this),
+        operator.overrides(),
+        Wired.class);
   }
 
   @Override

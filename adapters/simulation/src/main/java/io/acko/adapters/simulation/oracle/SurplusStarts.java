@@ -17,6 +17,7 @@ import io.acko.application.reconcile.IoRequest;
 import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.aerospike.info.CommitLevel;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.AgentRuntime;
 import io.acko.domain.manifest.SurplusScript;
 import io.acko.domain.pod.witness.NamespaceReport;
 import io.acko.domain.spec.ClusterKey;
@@ -285,8 +286,10 @@ public final class SurplusStarts implements Oracle, MeshListener {
 
   /** The pods of the Go operator and of version 0.1.0 do not record the other servers. */
   private static boolean hasSurplusScript(StoredObject pod) {
-    return pod.spec().list("containers").maps().stream()
-        .flatMap(container -> container.list("env").maps().stream())
-        .anyMatch(variable -> variable.text("name").equals(Optional.of(SurplusScript.VARIABLE)));
+    return AgentRuntime.isIn(pod.spec())
+        || pod.spec().list("containers").maps().stream()
+            .flatMap(container -> container.list("env").maps().stream())
+            .anyMatch(
+                variable -> variable.text("name").equals(Optional.of(SurplusScript.VARIABLE)));
   }
 }

@@ -8,8 +8,10 @@ import io.acko.adapters.simulation.kubernetes.Kinds;
 import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.AgentRuntime;
 import io.acko.domain.manifest.MigrationAgent;
 import io.acko.domain.manifest.ServerProbes;
+import io.acko.domain.manifest.SurplusScript;
 import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +66,12 @@ public record ServerPodSpec(ObjectStore store, StoredObject pod) {
    * neither the migration agent nor its preStop hook.
    */
   public boolean hasMigrationAgent() {
-    return hasVariable(MigrationAgent.VARIABLE);
+    return AgentRuntime.isIn(pod.spec()) || hasVariable(MigrationAgent.VARIABLE);
+  }
+
+  /** Returns false for a pod from the Go operator or from version 0.1.0. */
+  public boolean keepsWitness() {
+    return AgentRuntime.isIn(pod.spec()) || hasVariable(SurplusScript.VARIABLE);
   }
 
   /** Returns whether the start script watches a server that has not responded yet. */
@@ -73,7 +80,7 @@ public record ServerPodSpec(ObjectStore store, StoredObject pod) {
   }
 
   /** Returns whether the server container has this environment variable. */
-  public boolean hasVariable(String name) {
+  private boolean hasVariable(String name) {
     return server().stream()
         .flatMap(container -> container.list("env").maps().stream())
         .anyMatch(variable -> variable.text("name").equals(Optional.of(name)));

@@ -25,6 +25,7 @@ import io.acko.domain.pod.refill.RefillStorage;
 import io.acko.domain.pod.volumes.PodVolumes;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -41,6 +42,9 @@ public final class SimulatedInitContainers implements InitProcesses {
 
   /** The words before the arguments of an inline script: bash, -c, the script and its name. */
   private static final int SCRIPT_WORDS = 4;
+
+  /** The launcher and its command. */
+  private static final int AGENT_WORDS = 2;
 
   private final ObjectStore store;
   private final Mesh mesh;
@@ -133,8 +137,9 @@ public final class SimulatedInitContainers implements InitProcesses {
   }
 
   private static RefillStorage storage(JsonObject container) {
-    return new RefillStorage(
-        container.list("command").texts().stream().skip(SCRIPT_WORDS).toList());
+    List<String> command = container.list("command").texts();
+    int first = command.getFirst().equals("bash") ? SCRIPT_WORDS : AGENT_WORDS;
+    return new RefillStorage(command.subList(first, command.size()));
   }
 
   /** Each container has its own termination log. */

@@ -19,7 +19,8 @@ final class OlderPods {
             .map(container -> without(container, "env", MigrationAgent.VARIABLE))
             .map(container -> without(container, "volumeMounts", ObjectNames.MIGRATION_HOLD_VOLUME))
             .toList();
-    return pod.with("spec", pod.map("spec").with("containers", JsonArray.of(containers)));
+    JsonObject spec = without(pod.map("spec"), "initContainers", ObjectNames.AGENT_CONTAINER);
+    return pod.with("spec", spec.with("containers", JsonArray.of(containers)));
   }
 
   private static JsonObject without(JsonObject container, String list, String name) {

@@ -155,7 +155,9 @@ class RepeatedReconcileTest {
           binder.bind(LeaderStatus.class).toInstance(process.leadership());
           binder.bind(TimeSource.class).toInstance(process.time());
         };
-    Module core = new CoreModule(new ReconcilePlanner("simulated", CircuitBreakerConfig.DEFAULT));
+    Module core =
+        new CoreModule(
+            new ReconcilePlanner("simulated", CircuitBreakerConfig.DEFAULT), Optional.empty());
     return Injectors.wire(Modules.combine(core, ports), ReconcileCluster.class);
   }
 }

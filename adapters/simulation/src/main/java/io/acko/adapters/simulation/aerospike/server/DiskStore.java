@@ -107,7 +107,7 @@ final class DiskStore {
   }
 
   /** Brings the cluster key in a server's headers up to date. */
-  void noteCluster(Server server) {
+  private void noteCluster(Server server) {
     long key = server.clusterView().lastKey();
     server.startParameters().conf().namespaces().stream()
         .filter(_ -> key != 0)

@@ -152,11 +152,6 @@ public final class Mesh {
     return diskStore.files();
   }
 
-  /** Writes the key of a running server's cluster into its headers. Its stop does that too. */
-  public void noteCluster(Server server) {
-    diskStore.noteCluster(server);
-  }
-
   /** Drops the records of a file or device whose header has been overwritten. */
   public void loseRecords(String volume, String path) {
     List<NodeNamespace> data = diskStore.empty(volume, path);

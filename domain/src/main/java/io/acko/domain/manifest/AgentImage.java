@@ -1,0 +1,112 @@
+package io.acko.domain.manifest;
+
+import io.acko.domain.api.PersistedKey;
+import io.acko.domain.json.JsonDigest;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.json.Quantity;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedObject;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the image from which new database pods copy their agent; see {@link AgentRuntime}.
+ * Without an image, they run the scripts.
+ *
+ * <p>A new cluster takes the operator's image. An existing cluster keeps what it has until a test
+ * pod has started a server with that image in its Kubernetes namespace. Otherwise the next drain
+ * could end in {@code ImagePullBackOff}.
+ */
+public final class AgentImage {
+  private static final String ANNOTATION = PersistedKey.AGENT_IMAGE.key();
+
+  private AgentImage() {}
+
+  /** Returns the image for the pod templates of all racks. */
+  public static Optional<String> of(ObservedCluster observed) {
+    return offered(observed)
+        .filter(image -> needsNoTest(observed, image) || hasPassedTest(observed, image))
+        .or(() -> recorded(observed));
+  }
+
+  /** Returns the operator's image if the pod templates cannot have it yet. */
+  public static Optional<String> untested(ObservedCluster observed) {
+    return offered(observed).filter(image -> !needsNoTest(observed, image));
+  }
+
+  /** Returns the test pod in each of its sizes, smallest first. The spec must be valid. */
+  public static List<Manifest> testPods(ObservedCluster observed, String image) {
+    Rack rack = observed.spec().racks().getFirst();
+    return PreflightPodManifest.ofAgent(
+        observed.resource().withoutObservedState(),
+        rack,
+        DefaultSecurityContext.of(observed, rack),
+        image);
+  }
+
+  /**
+   * Returns the annotations with which a StatefulSet, its pods and its ConfigMap record an image.
+   */
+  public static JsonObject annotations(Optional<String> image) {
+    return JsonObject.build().putText(ANNOTATION, image).build();
+  }
+
+  private static Optional<String> offered(ObservedCluster observed) {
+    return observed.kubernetes().operatorImage().filter(_ -> hasRoomForCopy(observed));
+  }
+
+  private static boolean hasRoomForCopy(ObservedCluster observed) {
+    return observed.spec().racks().stream()
+        .map(rack -> ServerResources.of(observed.names(), observed.spec(), rack))
+        .flatMap(resources -> resources.text("limits", "ephemeral-storage").stream())
+        .noneMatch(limit -> Quantity.isLarger(AgentRuntime.LEAST_STORAGE_LIMIT, limit));
+  }
+
+  private static boolean needsNoTest(ObservedCluster observed, String image) {
+    boolean isNew =
+        !observed.resource().hasEverFormed()
+            && observed.pods().stream().noneMatch(ObservedPod::isServerStarted)
+            && (recorded(observed).isPresent() || records(observed).findAny().isEmpty());
+    return isNew
+        || ofKind(observed, ObjectKind.STATEFUL_SET)
+            .anyMatch(set -> set.annotation(ANNOTATION).equals(Optional.of(image)));
+  }
+
+  private static boolean hasPassedTest(ObservedCluster observed, String image) {
+    List<ObservedPod> ready =
+        observed.preflight().pods().stream().filter(ObservedPod::ready).toList();
+    return ready.stream()
+        .anyMatch(pod -> pod.name().startsWith(testPodPrefix(observed.names(), image)));
+  }
+
+  /** The name of a test pod shows its image, whatever else the spec has given that pod. */
+  static String testDigest(String image, String digestOfPod) {
+    return JsonDigest.of(JsonValue.of(image)).substring(0, 10) + digestOfPod.substring(0, 6);
+  }
+
+  private static String testPodPrefix(ObjectNames names, String image) {
+    String name = names.preflightPod(testDigest(image, "000000")).name();
+    return name.substring(0, name.length() - 6);
+  }
+
+  private static Optional<String> recorded(ObservedCluster observed) {
+    return records(observed).flatMap(object -> object.annotation(ANNOTATION).stream()).findFirst();
+  }
+
+  /** If the StatefulSets were deleted, the ConfigMaps show what they had. */
+  private static Stream<ObservedObject> records(ObservedCluster observed) {
+    boolean hasSets = ofKind(observed, ObjectKind.STATEFUL_SET).findAny().isPresent();
+    return ofKind(observed, hasSets ? ObjectKind.STATEFUL_SET : ObjectKind.CONFIG_MAP);
+  }
+
+  private static Stream<ObservedObject> ofKind(ObservedCluster observed, ObjectKind kind) {
+    return observed.objects().values().stream().filter(object -> object.ref().kind() == kind);
+  }
+}

@@ -1,0 +1,88 @@
+package io.acko.domain.manifest;
+
+import io.acko.domain.json.JsonArray;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
+import io.acko.domain.pod.AgentCommand;
+import io.acko.domain.pod.migration.MigrationTimes;
+import io.acko.domain.spec.ObjectNames;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The directory into which a pod's first init container copies the agent, its Java runtime and the
+ * supervisor. A pod template names only the two scripts in it, so a template of a newer operator
+ * also works with an agent from an older image.
+ */
+public final class AgentRuntime {
+  /** The command of the operator's image that fills the directory, which is its argument. */
+  public static final String INSTALL_COMMAND = "install-agent";
+
+  /** Runs one {@link AgentCommand}. */
+  public static final String LAUNCHER = "agent";
+
+  /** Has the {@link SupervisorScript}. A kill by the name of the agent must not match it. */
+  public static final String SUPERVISOR = "supervisor";
+
+  /**
+   * The lowest limit for {@code ephemeral-storage} that leaves room for the copy of about 200 MB.
+   * The kubelet evicts a pod that exceeds its limit.
+   */
+  static final String LEAST_STORAGE_LIMIT = "512Mi";
+
+  private static final String DIRECTORY = ObjectNames.AGENT_DIRECTORY;
+
+  /**
+   * The hook needs this long only if its own server is slow and another one does not confirm a
+   * hold. The limit keeps a frozen agent from using up the pod's grace period.
+   */
+  private static final Duration LEAVE_TIMEOUT = MigrationTimes.HOOK_TIMEOUT.plusSeconds(10);
+
+  static final List<String> SERVER_COMMAND =
+      List.of("bash", DIRECTORY + "/" + SUPERVISOR, "/usr/bin/asd", "--foreground");
+
+  static final JsonObject VOLUME =
+      ManifestFragments.volume(ObjectNames.AGENT_CONTAINER, "emptyDir", JsonObject.EMPTY);
+
+  private AgentRuntime() {}
+
+  /** Returns whether a pod, or the template of one, runs the agent in place of the scripts. */
+  public static boolean isIn(JsonObject podSpec) {
+    return podSpec
+        .objects("initContainers")
+        .anyMatch(one -> one.has("name", ObjectNames.AGENT_CONTAINER));
+  }
+
+  static List<String> command(AgentCommand command, List<String> arguments) {
+    return Stream.concat(Stream.of(DIRECTORY + "/" + LAUNCHER, command.word()), arguments.stream())
+        .toList();
+  }
+
+  /** Returns the {@code lifecycle} of the server container. */
+  static JsonObject lifecycle() {
+    String[] hook =
+        Stream.concat(
+                Stream.of("timeout", "-s", "KILL", String.valueOf(LEAVE_TIMEOUT.toSeconds())),
+                command(AgentCommand.LEAVE, List.of()).stream())
+            .toArray(String[]::new);
+    return JsonObject.of("preStop", JsonObject.of("exec", ManifestFragments.exec(hook)));
+  }
+
+  /** Returns the init container that fills the directory. It runs the image's own entry point. */
+  static JsonObjectBuilder installer(String image) {
+    return ManifestFragments.container(ObjectNames.AGENT_CONTAINER, image)
+        .put("args", ManifestFragments.strings(INSTALL_COMMAND, DIRECTORY))
+        .put(
+            "volumeMounts",
+            JsonArray.of(ManifestFragments.mount(ObjectNames.AGENT_CONTAINER, DIRECTORY)));
+  }
+
+  /** Lets a container run the agent. */
+  static JsonObject mountedIn(JsonObject container) {
+    return ManifestFragments.append(
+        container,
+        "volumeMounts",
+        List.of(ManifestFragments.readOnlyMount(ObjectNames.AGENT_CONTAINER, DIRECTORY)));
+  }
+}

@@ -1,0 +1,91 @@
+package io.acko.domain.policy.preflight;
+
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.manifest.AgentImage;
+import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.plan.Manifest;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.policy.PolicyResult;
+import io.acko.domain.policy.ReconcileContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The test of the operator's image for an existing cluster; see {@link AgentImage}. Its pod is a
+ * small preflight pod without the user's containers. The test holds up nothing, and a failure does
+ * not count for the circuit breaker.
+ *
+ * @param sizes the test pod with rising resources, of which the first admitted one is created
+ */
+public record AgentImageTrial(ObservedCluster observed, String image, List<Manifest> sizes) {
+  /** A pod that has failed is replaced at this age. The kubelet itself retries only a pull. */
+  private static final Duration RETRY_AGE = Duration.ofMinutes(10);
+
+  public AgentImageTrial {
+    sizes = List.copyOf(sizes);
+  }
+
+  /** Returns the test that is due. It waits for the end of a change, whose pods need the room. */
+  public static Optional<AgentImageTrial> of(ObservedCluster observed) {
+    ClusterResource resource = observed.resource();
+    return AgentImage.untested(observed)
+        .filter(_ -> resource.appliedSpec().equals(Optional.of(resource.spec())))
+        .filter(
+            _ -> !resource.spec().paused() && !resource.deleting() && !observed.pods().isEmpty())
+        .map(image -> new AgentImageTrial(observed, image, AgentImage.testPods(observed, image)));
+  }
+
+  /** Creates the test pod. */
+  public static PolicyResult createPod(ReconcileContext context) {
+    return PolicyResult.of(
+        of(context.observed())
+            .filter(trial -> trial.pod().isEmpty())
+            .flatMap(AgentImageTrial::admitted)
+            .stream()
+            .<WriteStep>map(pod -> new WriteStep.Apply(pod, Optional.empty()))
+            .toList());
+  }
+
+  /** Returns why the test cannot pass, in the words of Kubernetes. */
+  public Optional<String> obstacle() {
+    if (pod().isPresent()) {
+      return pod().flatMap(ObservedPod::problem);
+    }
+    return rejection(sizes.getLast()).filter(_ -> admitted().isEmpty()).map(Failure::message);
+  }
+
+  List<String> podsToKeep(Instant now) {
+    return pod().filter(pod -> !isDueForRetry(pod, now)).map(ObservedPod::name).stream().toList();
+  }
+
+  private static boolean isDueForRetry(ObservedPod pod, Instant now) {
+    boolean isRetriedByKubernetes =
+        pod.awaitsNode()
+            || pod.containers()
+                .problem()
+                .filter(problem -> problem.reason() == FailureReason.IMAGE_PULL_FAILED)
+                .isPresent();
+    return !pod.ready()
+        && !isRetriedByKubernetes
+        && pod.creationTime().filter(time -> now.isAfter(time.plus(RETRY_AGE))).isPresent();
+  }
+
+  private Optional<ObservedPod> pod() {
+    return sizes.stream()
+        .flatMap(one -> observed.preflight().pod(one.ref().name()).stream())
+        .findFirst();
+  }
+
+  private Optional<Manifest> admitted() {
+    return sizes.stream().filter(one -> rejection(one).isEmpty()).findFirst();
+  }
+
+  private Optional<Failure> rejection(Manifest size) {
+    return Optional.ofNullable(observed.preflight().rejections().get(size.ref().name()));
+  }
+}
