@@ -71,16 +71,18 @@ class PersistedKeysTest {
       | | `POD KEY` | The pod may have received other records since that cluster, so the operator's witness for that key no longer counts. |
       | | `POD KEY late-deletes` | The pod may have the only copy of a record, so it keeps its records. Each data file of the namespace gets this note. The key is `0` if the note was written while the server was being stopped. |
       | | empty | A write to a full disk has failed. No witness counts, not even the operator's. |
+      | `FILE.acko-unwatched` | `unwatched`, followed by zeros up to 512 bytes, or empty | No agent watched the server, so the pod keeps its records. Zeros alone mean that an agent watched. |
 
       In a witness, `KEY` is the cluster key in upper-case hexadecimal, `SIZE` is the size of the cluster, and `FACTOR` is the replication factor.
       `GENERATION` and `UPTIME` are the member's statistics `cluster_generation` and `uptime`. `TIME` is the moment at which the pod read them, in seconds since 1970.
 
-      A raw device has no marker files. A pod writes two notes into its header of 8 MiB instead. Each note ends with a zero byte, and has no final line feed.
+      A raw device has no marker files. A pod writes three notes into its header of 8 MiB instead. Each note ends with a zero byte, and has no final line feed.
 
       | Offset in bytes | Content | Meaning |
       |---|---|---|
       | 0 | `acko-erasing END` | An erasure is unfinished. The next pod zeroes the bytes from 4,096 to the decimal offset `END`, and then the first 4,096 bytes. |
-      | 8,384,512 | One of the three texts of a witness, followed by zeros up to the end of the header | The same as in a file. Zeros alone mean that there is no witness. |
+      | 8,384,512 | One of the three texts of a witness, followed by zeros up to the next note | The same as in a file. Zeros alone mean that there is no witness. |
+      | 8,388,096 | `unwatched`, followed by zeros up to the end of the header | The same as in a file. |
       """;
 
   private static List<String> find(String regex, String text) {
