@@ -362,6 +362,7 @@ public final class TestCluster {
                   reportedMissingData,
                   /* hasSurplusScript= */ !templateHash.isEmpty(),
                   /* awaitsResponse= */ !templateHash.isEmpty(),
+                  /* hasRoomForAgent= */ true,
                   runs - (reportedMissingData ? 2 : 1)))
           .readiness(
               new ObservedPod.Readiness(

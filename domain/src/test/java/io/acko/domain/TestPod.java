@@ -83,6 +83,7 @@ public final class TestPod {
                 /* reportedMissingData= */ false,
                 /* hasSurplusScript= */ true,
                 /* awaitsResponse= */ true,
+                /* hasRoomForAgent= */ true,
                 /* restarts= */ 0),
             new Readiness(true, Optional.empty(), false, false, false, false),
             Optional.empty(),
@@ -192,6 +193,7 @@ public final class TestPod {
             containers.reportedMissingData(),
             containers.hasSurplusScript(),
             containers.awaitsResponse(),
+            containers.hasRoomForAgent(),
             containers.restarts());
     readiness =
         new Readiness(

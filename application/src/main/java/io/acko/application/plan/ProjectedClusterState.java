@@ -104,6 +104,7 @@ public final class ProjectedClusterState {
             /* reportedMissingData= */ false,
             /* hasSurplusScript= */ true,
             /* awaitsResponse= */ true,
+            /* hasRoomForAgent= */ true,
             /* restarts= */ 0);
     return new ObservedPod(
         name,

@@ -45,29 +45,43 @@ public record RenderedManifests(
     waitReasons = List.copyOf(waitReasons);
   }
 
-  /** Renders a cluster that does not exist yet. */
+  /**
+   * Renders a cluster that does not exist yet.
+   *
+   * @param operatorImage the image from which its pods copy their agent
+   */
   public static RenderedManifests of(
       ReconcilePlanner planner,
       ClusterKey key,
       ClusterSpec spec,
       TemplateRepository templates,
+      Optional<String> operatorImage,
       Instant now) {
     ClusterObserver none = _ -> new ReadResult.NotFound<>();
     ClusterResource created =
         new TemplateResolvingObserver(none, templates, () -> now)
             .resolve(fresh(key, NOT_CREATED_YET, spec));
-    return of(planner, created, now);
+    return of(planner, created, operatorImage, now);
   }
 
   /** Renders the resource as if it were new. Ignores {@code spec.paused}. */
   public static RenderedManifests of(
       ReconcilePlanner planner, ClusterResource resource, Instant now) {
+    return of(planner, resource, Optional.empty(), now);
+  }
+
+  private static RenderedManifests of(
+      ReconcilePlanner planner,
+      ClusterResource resource,
+      Optional<String> operatorImage,
+      Instant now) {
     ClusterSpec spec = ClusterSpec.read(resource.rawSpec().without("paused"));
     ClusterResource running =
         fresh(resource.key(), resource.uid(), spec)
             .withDefaults(resource.defaults())
             .with(resource.template());
-    ReconcileDecision decision = planner.plan(withoutObjects(running), now);
+    ReconcileDecision decision =
+        planner.plan(withoutObjects(running).withOperatorImage(operatorImage), now);
     List<Manifest> objects =
         decision.plan().steps().stream()
             .filter(WriteStep.Apply.class::isInstance)

@@ -4,7 +4,7 @@ import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
-import io.acko.domain.json.Quantity;
+import io.acko.domain.observation.InheritedLabels;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
@@ -33,7 +33,7 @@ public final class AgentImage {
   public static Optional<String> of(ObservedCluster observed) {
     return offered(observed)
         .filter(image -> needsNoTest(observed, image) || hasPassedTest(observed, image))
-        .or(() -> recorded(observed));
+        .or(() -> recorded(observed).filter(_ -> hasRoomForCopy(observed)));
   }
 
   /** Returns the operator's image if the pod templates cannot have it yet. */
@@ -48,6 +48,7 @@ public final class AgentImage {
         observed.resource().withoutObservedState(),
         rack,
         DefaultSecurityContext.of(observed, rack),
+        InheritedLabels.ofPreflight(observed),
         image);
   }
 
@@ -65,8 +66,7 @@ public final class AgentImage {
   private static boolean hasRoomForCopy(ObservedCluster observed) {
     return observed.spec().racks().stream()
         .map(rack -> ServerResources.of(observed.names(), observed.spec(), rack))
-        .flatMap(resources -> resources.text("limits", "ephemeral-storage").stream())
-        .noneMatch(limit -> Quantity.isLarger(AgentRuntime.LEAST_STORAGE_LIMIT, limit));
+        .allMatch(AgentRuntime::fitsIn);
   }
 
   private static boolean needsNoTest(ObservedCluster observed, String image) {
@@ -80,10 +80,19 @@ public final class AgentImage {
   }
 
   private static boolean hasPassedTest(ObservedCluster observed, String image) {
-    List<ObservedPod> ready =
-        observed.preflight().pods().stream().filter(ObservedPod::ready).toList();
-    return ready.stream()
+    return observed.preflight().pods().stream()
+        .filter(pod -> pod.containers().hasRoomForAgent())
+        .filter(pod -> pod.ready() || lacksOnlyVolumes(observed, pod))
         .anyMatch(pod -> pod.name().startsWith(testPodPrefix(observed.names(), image)));
+  }
+
+  /** Such a pod has run the agent, because it has got as far as the containers with the volumes. */
+  private static boolean lacksOnlyVolumes(ObservedCluster observed, ObservedPod pod) {
+    Rack rack = observed.spec().racks().getFirst();
+    return pod.containers()
+        .problem()
+        .filter(problem -> PreflightPodManifest.lacksVolumes(observed.resource(), rack, problem))
+        .isPresent();
   }
 
   /** The name of a test pod shows its image, whatever else the spec has given that pod. */

@@ -3,6 +3,7 @@ package io.acko.domain.manifest;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
+import io.acko.domain.json.Quantity;
 import io.acko.domain.pod.AgentCommand;
 import io.acko.domain.pod.migration.MigrationTimes;
 import io.acko.domain.spec.ObjectNames;
@@ -29,7 +30,7 @@ public final class AgentRuntime {
    * The lowest limit for {@code ephemeral-storage} that leaves room for the copy of about 200 MB.
    * The kubelet evicts a pod that exceeds its limit.
    */
-  static final String LEAST_STORAGE_LIMIT = "512Mi";
+  public static final String LEAST_STORAGE_LIMIT = "512Mi";
 
   private static final String DIRECTORY = ObjectNames.AGENT_DIRECTORY;
 
@@ -52,6 +53,14 @@ public final class AgentRuntime {
     return podSpec
         .objects("initContainers")
         .anyMatch(one -> one.has("name", ObjectNames.AGENT_CONTAINER));
+  }
+
+  /** Returns whether the {@code resources} of a server container leave room for the copy. */
+  public static boolean fitsIn(JsonObject resources) {
+    return resources
+        .text("limits", "ephemeral-storage")
+        .filter(limit -> Quantity.isLarger(LEAST_STORAGE_LIMIT, limit))
+        .isEmpty();
   }
 
   static List<String> command(AgentCommand command, List<String> arguments) {

@@ -11,6 +11,7 @@ import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.plan.Manifest;
@@ -134,12 +135,16 @@ public final class PreflightPodManifest {
    * goes on trying to pull the image.
    */
   static List<Manifest> ofAgent(
-      ClusterResource owner, Rack rack, DefaultSecurityContext security, String image) {
+      ClusterResource owner,
+      Rack rack,
+      DefaultSecurityContext security,
+      Map<String, String> labels,
+      String image) {
     ObjectNames names = owner.names();
     JsonObject full = of(owner, rack, security, Map.of(), Optional.of(image)).fullSize().body();
     JsonObject annotations = full.map("metadata").map("annotations");
     JsonObject spec =
-        onlyOwn(onlyOwn(full.map("spec"), "initContainers"), "containers")
+        withPull(onlyOwn(onlyOwn(full.map("spec"), "initContainers"), "containers"), image)
             .without("activeDeadlineSeconds");
     return PreflightSize.ALL.stream()
         .map(size -> size.applyTo(spec))
@@ -151,10 +156,25 @@ public final class PreflightPodManifest {
                     names.preflightPod(
                         AgentImage.testDigest(
                             image, JsonDigest.of(JsonArray.of(small, annotations)))),
-                    ManifestFragments.labels(Map.of(), names.preflightLabels()),
+                    ManifestFragments.labels(labels, names.preflightLabels()),
                     annotations,
                     JsonObject.of("spec", small)))
         .toList();
+  }
+
+  /**
+   * A Kubernetes node can have the image from a pod with other credentials, such as the operator's,
+   * so only a pull shows that every node can get it. A name without a slash, as {@code
+   * install-local} uses it, is in no registry.
+   */
+  private static JsonObject withPull(JsonObject spec, String image) {
+    JsonValue policy = JsonValue.of(image.contains("/") ? "Always" : "IfNotPresent");
+    return spec.with(
+        "initContainers",
+        JsonArray.of(
+            spec.objects("initContainers")
+                .map(one -> one.has("image", image) ? one.with("imagePullPolicy", policy) : one)
+                .toList()));
   }
 
   private static JsonObject onlyOwn(JsonObject spec, String list) {

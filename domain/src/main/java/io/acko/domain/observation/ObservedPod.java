@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.spec.MigrationSettings;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -132,6 +133,8 @@ public record ObservedPod(
    *     its server has missed. A pod from the Go operator or from 0.1.0 does neither
    * @param awaitsResponse whether the container's probes and start script handle one of the {@link
    *     WaitingServers}. That is not so in a pod from 0.2.0 or earlier
+   * @param hasRoomForAgent whether the server's limit for ephemeral storage, which a LimitRange may
+   *     have set, leaves room for a copy of the agent
    * @param restarts how often the kubelet has restarted the server container in this pod. A last
    *     end that only reported missing data does not count
    */
@@ -143,6 +146,7 @@ public record ObservedPod(
       boolean reportedMissingData,
       boolean hasSurplusScript,
       boolean awaitsResponse,
+      boolean hasRoomForAgent,
       int restarts) {}
 
   /**
@@ -200,6 +204,15 @@ public record ObservedPod(
   public boolean hasMigrationAgent() {
     return revision.serverMounts().stream()
         .anyMatch(mount -> mount.volume().equals(ObjectNames.MIGRATION_HOLD_VOLUME));
+  }
+
+  /** Returns whether the pod cannot pull the image of its agent, and so has run no container. */
+  public boolean lacksAgentImage() {
+    return containers
+        .problem()
+        .filter(problem -> problem.reason() == FailureReason.IMAGE_PULL_FAILED)
+        .filter(problem -> problem.container().equals(ObjectNames.AGENT_CONTAINER))
+        .isPresent();
   }
 
   /** Returns whether the pod has the Go operator's template, which has no start script. */
@@ -339,6 +352,7 @@ public record ObservedPod(
             containers.reportedMissingData(),
             containers.hasSurplusScript(),
             containers.awaitsResponse(),
+            containers.hasRoomForAgent(),
             containers.restarts());
     return new ObservedPod(
         name,

@@ -138,8 +138,9 @@ final class ReconcilePipeline {
           repair(plan);
         }
         publishMinimum(plan);
-        disrupt(plan);
+        // The next phase waits for pods, which may need the image that this policy tests.
         plan.addIndependent(AgentImageTrial::createPod, FINALIZER, NETWORK_CREATION);
+        disrupt(plan);
       }
       case HIBERNATED -> {
         validate(plan);

@@ -149,6 +149,7 @@ class PodProblemTest {
                     /* reportedMissingData= */ false,
                     /* hasSurplusScript= */ true,
                     /* awaitsResponse= */ true,
+                    /* hasRoomForAgent= */ true,
                     /* restarts= */ 0))
             .build();
 

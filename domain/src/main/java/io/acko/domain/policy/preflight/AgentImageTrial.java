@@ -1,8 +1,8 @@
 package io.acko.domain.policy.preflight;
 
 import io.acko.domain.failure.Failure;
-import io.acko.domain.failure.FailureReason;
 import io.acko.domain.manifest.AgentImage;
+import io.acko.domain.manifest.AgentRuntime;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
@@ -30,14 +30,31 @@ public record AgentImageTrial(ObservedCluster observed, String image, List<Manif
     sizes = List.copyOf(sizes);
   }
 
-  /** Returns the test that is due. It waits for the end of a change, whose pods need the room. */
+  /** Returns the test that is due. */
   public static Optional<AgentImageTrial> of(ObservedCluster observed) {
-    ClusterResource resource = observed.resource();
-    return AgentImage.untested(observed)
-        .filter(_ -> resource.appliedSpec().equals(Optional.of(resource.spec())))
-        .filter(
-            _ -> !resource.spec().paused() && !resource.deleting() && !observed.pods().isEmpty())
+    return dueImage(observed)
         .map(image -> new AgentImageTrial(observed, image, AgentImage.testPods(observed, image)));
+  }
+
+  static Optional<String> dueImage(ObservedCluster observed) {
+    return AgentImage.untested(observed)
+        .filter(_ -> !observed.spec().paused() && !observed.resource().deleting())
+        .filter(_ -> isTimeForTest(observed));
+  }
+
+  /**
+   * The test waits for a quiet cluster, because its pod could take the room of a database pod or of
+   * a preflight. A cluster whose pods cannot pull their present image would never become quiet.
+   */
+  private static boolean isTimeForTest(ObservedCluster observed) {
+    ClusterResource resource = observed.resource();
+    List<ObservedPod> pods = observed.pods();
+    boolean isQuiet =
+        resource.appliedSpec().equals(Optional.of(resource.spec()))
+            && pods.size() >= Math.max(1, resource.spec().size())
+            && pods.stream().allMatch(pod -> pod.ready() && !pod.terminating())
+            && !RestartPreflight.isDue(observed);
+    return isQuiet || pods.stream().anyMatch(ObservedPod::lacksAgentImage);
   }
 
   /** Creates the test pod. */
@@ -51,10 +68,14 @@ public record AgentImageTrial(ObservedCluster observed, String image, List<Manif
             .toList());
   }
 
-  /** Returns why the test cannot pass, in the words of Kubernetes. */
+  /** Returns why the test cannot pass. */
   public Optional<String> obstacle() {
     if (pod().isPresent()) {
-      return pod().flatMap(ObservedPod::problem);
+      return pod().get().containers().hasRoomForAgent()
+          ? pod().get().problem()
+          : Optional.of(
+              "a LimitRange or a policy gives it less than %s of ephemeral-storage; set that limit in spec.podSpec.aerospikeContainer.resources"
+                  .formatted(AgentRuntime.LEAST_STORAGE_LIMIT));
     }
     return rejection(sizes.getLast()).filter(_ -> admitted().isEmpty()).map(Failure::message);
   }
@@ -64,18 +85,13 @@ public record AgentImageTrial(ObservedCluster observed, String image, List<Manif
   }
 
   private static boolean isDueForRetry(ObservedPod pod, Instant now) {
-    boolean isRetriedByKubernetes =
-        pod.awaitsNode()
-            || pod.containers()
-                .problem()
-                .filter(problem -> problem.reason() == FailureReason.IMAGE_PULL_FAILED)
-                .isPresent();
+    boolean isRetriedByKubernetes = pod.awaitsNode() || pod.lacksAgentImage();
     return !pod.ready()
         && !isRetriedByKubernetes
         && pod.creationTime().filter(time -> now.isAfter(time.plus(RETRY_AGE))).isPresent();
   }
 
-  private Optional<ObservedPod> pod() {
+  public Optional<ObservedPod> pod() {
     return sizes.stream()
         .flatMap(one -> observed.preflight().pod(one.ref().name()).stream())
         .findFirst();

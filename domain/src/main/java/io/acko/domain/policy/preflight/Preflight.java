@@ -92,7 +92,8 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
 
   /**
    * Extends the query with the objects that determine the labels of a preflight pod. Nothing is
-   * added unless a change is untested, or a {@link RestartPreflight} is due.
+   * added unless a change is untested, or a {@link RestartPreflight} or an {@link AgentImageTrial}
+   * is due.
    */
   public static UnwatchedResourceQuery addTo(
       UnwatchedResourceQuery query, ObservedCluster observed) {
@@ -101,7 +102,9 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
         resource.lifecycle().hasPreflight()
             && !resource.appliedSpec().equals(Optional.of(resource.spec()))
             && !(untestedRacks(observed).isEmpty() && RemovedRacks.of(observed).isEmpty());
-    return testsChange || RestartPreflight.isDue(observed)
+    return testsChange
+            || RestartPreflight.isDue(observed)
+            || AgentImageTrial.dueImage(observed).isPresent()
         ? InheritedLabels.addTo(query, resource.spec())
         : query;
   }

@@ -18,9 +18,9 @@ public final class PreflightCleanupPolicy implements ReconcilePolicy {
   public PolicyResult evaluate(ReconcileContext context) {
     List<ObservedPod> pods = context.observed().preflight().pods();
     List<String> needed =
-        pods.isEmpty()
+        pods.isEmpty() || !mayTest(context)
             ? List.of()
-            : Stream.concat(needed(context).stream(), ofAgentImage(context).stream()).toList();
+            : Stream.concat(ofChange(context).stream(), ofAgentImage(context).stream()).toList();
     return PolicyResult.of(
         pods.stream()
             .filter(pod -> !pod.terminating() && !needed.contains(pod.name()))
@@ -34,12 +34,13 @@ public final class PreflightCleanupPolicy implements ReconcilePolicy {
         .orElse(List.of());
   }
 
-  private static List<String> needed(ReconcileContext context) {
-    if (context.resource().deleting()
-        || context.spec().paused()
-        || !context.validation().errors(/* running= */ true).isEmpty()) {
-      return List.of();
-    }
+  private static boolean mayTest(ReconcileContext context) {
+    return !context.resource().deleting()
+        && !context.spec().paused()
+        && context.validation().errors(/* running= */ true).isEmpty();
+  }
+
+  private static List<String> ofChange(ReconcileContext context) {
     List<Preflight> ofChange = Preflight.of(context.observed(), context.cache());
     return ofChange.isEmpty()
         ? RestartPreflight.podsToKeep(context)

@@ -153,7 +153,7 @@ public record DesiredRevision(
     if (!pod.revision().configHash().equals(configHash)) {
       return Optional.of(RestartReason.CONFIG_CHANGED);
     }
-    return hasPodSpecOf(pod) && !waitsWithOtherBlockList(pod)
+    return hasPodSpecOf(pod) && !waitsWithOtherBlockList(pod) && !waitsForOtherAgentImage(pod)
         ? Optional.empty()
         : Optional.of(RestartReason.POD_SPEC_CHANGED);
   }
@@ -164,6 +164,11 @@ public record DesiredRevision(
    */
   private boolean waitsWithOtherBlockList(ObservedPod pod) {
     return pod.nodeName().isEmpty() && !blockedNodes.equals(pod.revision().blockedNodes());
+  }
+
+  /** The pod spec hash omits the agent's image, which matters only to a pod that cannot pull it. */
+  private boolean waitsForOtherAgentImage(ObservedPod pod) {
+    return pod.lacksAgentImage() && revision.isPresent() && !isTemplateOf(pod);
   }
 
   /**

@@ -94,6 +94,43 @@ class AgentImageTrialTest {
   }
 
   @Test
+  void testLeavesTheRoomOfAMissingPod() {
+    fixture.cluster.without(fixture.cluster.podNames().getLast());
+
+    assertThat(AgentImageTrial.of(withTestPod(IMAGE, /* isReady= */ false))).isEmpty();
+  }
+
+  @Test
+  void limitFromAdmissionFailsTheTest() {
+    ObservedPod pod = withTestPod(IMAGE, /* isReady= */ true).preflight().pods().getFirst();
+    ObservedPod.Containers limited =
+        new ObservedPod.Containers(
+            pod.server(),
+            Optional.empty(),
+            NONE,
+            Optional.empty(),
+            false,
+            true,
+            true,
+            /* hasRoomForAgent= */ false,
+            0);
+    ObservedCluster observed =
+        offered().withPreflightPods(List.of(TestPod.from(pod).containers(limited).build()));
+
+    assertThat(AgentImage.of(observed)).isEmpty();
+    assertThat(trial(observed).obstacle().orElse("")).contains("512Mi of ephemeral-storage");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"registry.example/acko:new, Always", "acko:new, IfNotPresent"})
+  void testPodPullsTheImageAlthoughItsNodeHasIt(String image, String policy) {
+    JsonObject spec = AgentImage.testPods(offered(), image).getFirst().body().map("spec");
+
+    assertThat(spec.list("initContainers").maps().getFirst().text("imagePullPolicy"))
+        .contains(policy);
+  }
+
+  @Test
   void testPodRunsNoContainerOfTheUser() {
     PreflightFixture withSidecar =
         new PreflightFixture(

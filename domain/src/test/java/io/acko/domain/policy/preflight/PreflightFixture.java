@@ -106,6 +106,7 @@ final class PreflightFixture {
                         /* reportedMissingData= */ false,
                         /* hasSurplusScript= */ true,
                         /* awaitsResponse= */ true,
+                        /* hasRoomForAgent= */ true,
                         /* restarts= */ 0))
                 .build());
     return this;

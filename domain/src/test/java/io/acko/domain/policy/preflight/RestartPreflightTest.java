@@ -147,7 +147,15 @@ class RestartPreflightTest {
                 Optional.of("node"), none, none, 3000, Optional.empty(), false, none))
         .containers(
             new ObservedPod.Containers(
-                server, problem, none, Optional.empty(), false, true, true, /* restarts= */ 0))
+                server,
+                problem,
+                none,
+                Optional.empty(),
+                false,
+                true,
+                true,
+                true,
+                /* restarts= */ 0))
         .build();
   }
 

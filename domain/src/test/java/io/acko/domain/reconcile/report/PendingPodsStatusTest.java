@@ -96,6 +96,7 @@ class PendingPodsStatusTest {
                     /* reportedMissingData= */ false,
                     /* hasSurplusScript= */ true,
                     /* awaitsResponse= */ true,
+                    /* hasRoomForAgent= */ true,
                     /* restarts= */ 0))
             .build();
     String message = "failed to setup network for sandbox \"" + "ab".repeat(32) + "\": no IP left";

@@ -27,7 +27,8 @@ import picocli.CommandLine.Option;
     name = "render",
     description = {
       "Print the manifests that the operator would create for a cluster.",
-      "Each rack's aerospike.conf is in its ConfigMap. Use --conf to print only those."
+      "Each rack's aerospike.conf is in its ConfigMap. Use --conf to print only those.",
+      "The pods get their agent from the image in ACKO_JOB_IMAGE, which a release sets."
     })
 public final class RenderCommand extends CliCommand {
 
@@ -72,6 +73,8 @@ public final class RenderCommand extends CliCommand {
             cluster.key(),
             desired,
             cluster.validator()::template,
+            Optional.ofNullable(env.environment().get("ACKO_JOB_IMAGE"))
+                .filter(image -> !image.isEmpty()),
             env.time().now());
     Optional<Failure> rejection = rendered.rejection();
     if (rejection.isPresent()) {

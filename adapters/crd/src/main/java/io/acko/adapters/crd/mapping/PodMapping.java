@@ -156,6 +156,7 @@ public final class PodMapping {
         reportedMissingData,
         AgentRuntime.isIn(spec) || named(server, "env", SurplusScript.VARIABLE).isPresent(),
         ServerProbes.sparesWaitingServer(server),
+        AgentRuntime.fitsIn(server.map("resources")),
         Math.max(0, container.integer("restartCount").orElse(0) - (reportedMissingData ? 1 : 0)));
   }
 

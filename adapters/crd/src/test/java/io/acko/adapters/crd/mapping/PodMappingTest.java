@@ -111,6 +111,7 @@ class PodMappingTest {
                     /* reportedMissingData= */ false,
                     /* hasSurplusScript= */ false,
                     /* awaitsResponse= */ false,
+                    /* hasRoomForAgent= */ true,
                     /* restarts= */ 0),
                 new ObservedPod.Readiness(true, Optional.empty(), false, true, false, false),
                 Optional.empty(),

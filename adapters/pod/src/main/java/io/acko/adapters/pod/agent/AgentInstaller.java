@@ -18,15 +18,14 @@ import java.util.stream.Stream;
 
 /** Fills the directory of the {@link AgentRuntime} from the running JVM and its class path. */
 public final class AgentInstaller {
-  /**
-   * What {@code java.base} needs of a runtime. Without its class archive, the JVM starts slowly.
-   */
+  /** What the agent needs of a runtime. Its process tests run on these files alone. */
   private static final List<String> RUNTIME_FILES =
       List.of(
           "bin/java",
           "conf/security/java.security",
           "lib/jspawnhelper",
           "lib/jvm.cfg",
+          "lib/libextnet.so",
           "lib/libjava.so",
           "lib/libjimage.so",
           "lib/libjli.so",
@@ -38,6 +37,7 @@ public final class AgentInstaller {
           "lib/modules",
           "lib/server/libjvm.so");
 
+  /** Without it, the JVM starts slowly. Not every runtime has one. */
   private static final String CLASS_ARCHIVE = "lib/server/classes.jsa";
 
   /** One class of each library that the agent needs. */

@@ -16,11 +16,10 @@ import java.util.concurrent.Callable;
 
 /** The processes of one container, which run a {@link MovedAgent}. Each wait needs a timeout. */
 final class AgentContainer implements AutoCloseable {
+  /** Uses the runtime that a pod gets, which has only a part of the JDK's files. */
   static final AgentLauncher LAUNCHER =
       new AgentLauncher(
-          Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-          System.getProperty("java.class.path"),
-          MovedAgent.class.getName());
+          installedJava(), System.getProperty("java.class.path"), MovedAgent.class.getName());
 
   private final Process first;
   private final Path log;
@@ -40,6 +39,12 @@ final class AgentContainer implements AutoCloseable {
       variables.put(name, "-XX:+NoSuchOption");
     }
     first = process.start();
+  }
+
+  private static String installedJava() {
+    Path directory = Path.of("target", "installed-agent").toAbsolutePath();
+    assertThat(AgentInstaller.run(directory, System.err)).isZero();
+    return directory.resolve("runtime/bin/java").toString();
   }
 
   /** Writes the script that runs a {@link MovedAgent}, and returns its path. */

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
+import io.acko.adapters.simulation.kubernetes.WriteCondition;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.AgentImage;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Problem;
@@ -97,6 +100,37 @@ class AgentImageScenarioTest {
   }
 
   @Test
+  void newClusterStartsOnceTheOperatorHasAnImageThatCanBePulled() {
+    setImage(UNPULLABLE);
+    cluster.create().advance(SETTLED);
+    assertThat(cluster.status().problems().toString()).contains(UNPULLABLE);
+
+    restartOperatorWith(NEW);
+
+    cluster.awaitReady();
+    assertThat(imageOf(pod())).isEqualTo(NEW);
+  }
+
+  @Test
+  void hibernatedClusterResumesAlthoughItsImageIsGone() {
+    create(OLD);
+    cluster
+        .edit(spec -> spec.hibernated(true))
+        .await(() -> cluster.pods().isEmpty())
+        .advance(SETTLED);
+    cluster.stopOperator();
+    recordImage(StoredObject.EMPTY_REGISTRY + OLD);
+    setImage(NEW);
+    cluster.startOperator().advance(SETTLED);
+    assertThat(templateImage()).isEqualTo(StoredObject.EMPTY_REGISTRY + OLD);
+
+    cluster.edit(spec -> spec.hibernated(false)).advance(SETTLED).awaitReady();
+
+    assertThat(imageOf(pod())).isEqualTo(NEW);
+    assertThat(cluster.records().lost()).isZero();
+  }
+
+  @Test
   void operatorWithoutAnImageLeavesTheAgentInPlace() {
     create(OLD);
 
@@ -121,6 +155,26 @@ class AgentImageScenarioTest {
     cluster.stopOperator();
     setImage(image);
     cluster.startOperator().advance(SETTLED);
+  }
+
+  private void recordImage(String image) {
+    cluster
+        .env()
+        .kubernetes()
+        .store()
+        .edit(
+            StoreWriter.USER,
+            all(Kinds.STATEFUL_SET).getFirst().key(),
+            WriteCondition.ANY,
+            set ->
+                set.with(
+                    "metadata",
+                    set.map("metadata")
+                        .with(
+                            "annotations",
+                            set.map("metadata")
+                                .map("annotations")
+                                .overlaidBy(AgentImage.annotations(Optional.of(image))))));
   }
 
   private void setImage(String image) {
