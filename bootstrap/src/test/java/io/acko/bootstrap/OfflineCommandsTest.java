@@ -94,6 +94,7 @@ class OfflineCommandsTest {
     // A rendered cluster has no UID yet.
     String rendered =
         new CliRunner()
+            .with("ACKO_JOB_IMAGE", "acko:simulated")
             .run("render", "-n", "data", "-f", sample)
             .out()
             .replace(RenderedManifests.NOT_CREATED_YET.text(), applied.resource().uid().text());
