@@ -23,6 +23,7 @@ import io.acko.domain.status.OperationState;
 import io.acko.domain.status.PodRestart;
 import io.acko.domain.status.PodStatus;
 import io.acko.domain.status.Problem;
+import io.acko.domain.status.Reason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -134,15 +135,15 @@ public final class StatusPrinter {
               + (completed ? "" : "; the phase is " + phase));
     }
     for (Problem problem : headline.others(status)) {
-      Optional<Advice> room = roomAdvice(problem, headline);
+      Optional<Advice> own = adviceToShow(problem, headline);
       entry(
           out,
           problem.needsPerson() ? "also" : "note",
           problem.reason().text()
               + ": "
               + problem.message()
-              + room.map(advice -> "; " + advice.action()).orElse(""));
-      room.flatMap(Advice::command).ifPresent(out::command);
+              + own.map(advice -> "; " + advice.action()).orElse(""));
+      own.flatMap(Advice::command).ifPresent(out::command);
     }
     entry(out, "note", Headline.unreadyServers(status).orElse(""));
     String generation = metadata.text("generation").orElse("");
@@ -163,8 +164,14 @@ public final class StatusPrinter {
     }
   }
 
-  /** Returns the advice of a capacity problem, because its numbers are shown nowhere else. */
-  private static Optional<Advice> roomAdvice(Problem problem, Headline headline) {
+  /**
+   * Returns advice that is shown nowhere else: the numbers of a capacity problem, and the name of a
+   * test pod.
+   */
+  private static Optional<Advice> adviceToShow(Problem problem, Headline headline) {
+    if (problem.reason() == Reason.AGENT_IMAGE_UNUSABLE) {
+      return Optional.of(problem.advice());
+    }
     // One edit ends all problems that lack room, so the headline's action may already be that edit.
     boolean isShown = headline.shown().stream().limit(1).anyMatch(Problem::lacksRoom);
     return problem.lacksRoom() && !isShown ? Optional.of(problem.advice()) : Optional.empty();

@@ -133,6 +133,14 @@ class StatusPrinterTest {
   }
 
   @Test
+  void noteAboutTheAgentsImageHasItsCure() throws InvalidYamlException {
+    String yaml =
+        "status: {problems: [{reason: AgentImageUnusable, severity: info, action: add a secret, command: delete it}]}";
+
+    assertThat(textOf(yaml)).containsSubsequence("note", "add a secret", "delete it");
+  }
+
+  @Test
   void quotedLogCannotImitateTheLastResorts() throws InvalidYamlException {
     String yaml =
         """
