@@ -9,7 +9,7 @@ image:
   digest: ""
   # -- The image pull policy.
   pullPolicy: IfNotPresent
-# -- Pull secrets for the operator image, as `[{name: NAME}]`. Backup Jobs run it too, with the pull secrets of their cluster.
+# -- Pull secrets for the operator image, as `[{name: NAME}]`. Database pods and backup Jobs run it too, with the pull secrets of their cluster.
 imagePullSecrets: []
 
 # -- The number of operator pods. One is the leader, and all serve the webhook.

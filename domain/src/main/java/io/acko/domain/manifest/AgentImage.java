@@ -9,9 +9,12 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.Manifest;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.spec.Volume;
+import io.acko.domain.spec.VolumeSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -63,10 +66,32 @@ public final class AgentImage {
     return observed.kubernetes().operatorImage().filter(_ -> hasRoomForCopy(observed));
   }
 
+  /** Only the pods show the limit that a LimitRange has added. */
   private static boolean hasRoomForCopy(ObservedCluster observed) {
-    return observed.spec().racks().stream()
-        .map(rack -> ServerResources.of(observed.names(), observed.spec(), rack))
-        .allMatch(AgentRuntime::fitsIn);
+    return observed.pods().stream().allMatch(pod -> pod.containers().hasRoomForAgent())
+        && observed.spec().racks().stream().allMatch(rack -> hasRoomForCopy(observed, rack));
+  }
+
+  private static boolean hasRoomForCopy(ObservedCluster observed, Rack rack) {
+    ClusterSpec spec = observed.spec();
+    List<JsonObject> resources =
+        Stream.concat(
+                Stream.of(
+                    ServerResources.of(observed.names(), spec, rack),
+                    spec.monitoring().resources()),
+                Stream.concat(spec.pod().sidecars().stream(), spec.pod().initContainers().stream())
+                    .map(container -> container.map("resources")))
+            .toList();
+    // The user has chosen the limit for the content of such a volume.
+    boolean isLimitTaken =
+        AgentRuntime.storageLimits(resources.stream()).findAny().isPresent()
+            && spec.storageOf(rack).volumes().stream().anyMatch(AgentImage::isEmptyDir);
+    return !isLimitTaken && AgentRuntime.fitsIn(resources.stream());
+  }
+
+  private static boolean isEmptyDir(Volume volume) {
+    return volume.source() instanceof VolumeSource.PassedThrough source
+        && source.field().equals("emptyDir");
   }
 
   private static boolean needsNoTest(ObservedCluster observed, String image) {

@@ -55,12 +55,20 @@ public final class AgentRuntime {
         .anyMatch(one -> one.has("name", ObjectNames.AGENT_CONTAINER));
   }
 
-  /** Returns whether the {@code resources} of a server container leave room for the copy. */
-  public static boolean fitsIn(JsonObject resources) {
-    return resources
-        .text("limits", "ephemeral-storage")
-        .filter(limit -> Quantity.isLarger(LEAST_STORAGE_LIMIT, limit))
-        .isEmpty();
+  /**
+   * Returns whether a pod has room for the copy. A limit on any container also applies to the pod's
+   * {@code emptyDir} volumes, and the pod may use at least the highest of these limits.
+   *
+   * @param resources those of each container
+   */
+  public static boolean fitsIn(Stream<JsonObject> resources) {
+    List<String> limits = storageLimits(resources).toList();
+    return limits.isEmpty()
+        || limits.stream().anyMatch(limit -> !Quantity.isLarger(LEAST_STORAGE_LIMIT, limit));
+  }
+
+  static Stream<String> storageLimits(Stream<JsonObject> resources) {
+    return resources.flatMap(one -> one.text("limits", "ephemeral-storage").stream());
   }
 
   static List<String> command(AgentCommand command, List<String> arguments) {

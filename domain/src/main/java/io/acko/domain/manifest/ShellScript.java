@@ -3,6 +3,7 @@ package io.acko.domain.manifest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.acko.domain.api.PersistedKey;
+import io.acko.domain.pod.witness.UnwatchedMark;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -43,7 +44,16 @@ public final class ShellScript {
    */
   static final String ORIGIN_FUNCTIONS =
       load(ShellScript.class, "origin.sh")
-          .render(Map.of("WITNESS_SUFFIX", PersistedKey.WITNESS.key()))
+          .render(
+              Map.of(
+                  "WITNESS_SUFFIX",
+                  PersistedKey.WITNESS.key(),
+                  "UNWATCHED_SUFFIX",
+                  PersistedKey.UNWATCHED_DATA_FILE.key(),
+                  "MARK_BYTES",
+                  UnwatchedMark.BLOCK_BYTES,
+                  "MARK_BLOCK",
+                  UnwatchedMark.of("", /* isDevice= */ true).block()))
           .stripTrailing();
 
   private final String name;

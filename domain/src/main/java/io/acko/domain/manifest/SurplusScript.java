@@ -32,6 +32,8 @@ public final class SurplusScript {
       ShellScript.load(SurplusScript.class, "late-deletes.sh")
           .render(
               Map.of(
+                  "UNWATCHED_SUFFIX",
+                  PersistedKey.UNWATCHED_DATA_FILE.key(),
                   "CHANGE_SECONDS",
                   ClusterSighting.CHANGE_WINDOW.toSeconds(),
                   "STALL_SECONDS",

@@ -133,7 +133,7 @@ public record ObservedPod(
    *     its server has missed. A pod from the Go operator or from 0.1.0 does neither
    * @param awaitsResponse whether the container's probes and start script handle one of the {@link
    *     WaitingServers}. That is not so in a pod from 0.2.0 or earlier
-   * @param hasRoomForAgent whether the server's limit for ephemeral storage, which a LimitRange may
+   * @param hasRoomForAgent whether the pod's limit for ephemeral storage, which a LimitRange may
    *     have set, leaves room for a copy of the agent
    * @param restarts how often the kubelet has restarted the server container in this pod. A last
    *     end that only reported missing data does not count

@@ -406,7 +406,7 @@ public enum Reason implements ApiEnum {
       "StorageMismatch",
       Category.POD,
       "a data file or device belongs to another namespace, or the devices of a namespace were not written together",
-      "give each namespace the files, devices and volumes that it had; if their content is not needed, refill the pod, or replace a volume of another namespace, which a refill keeps",
+      "give each namespace the files, devices and volumes that it had; if their content is not needed, refill the pod, or replace a volume of another namespace, which a pod with the agent does not erase",
       AdviceCommand.REFILL_POD),
   STORAGE_FORMAT_UNSUPPORTED(
       "StorageFormatUnsupported",

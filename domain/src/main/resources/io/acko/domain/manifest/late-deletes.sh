@@ -88,6 +88,11 @@ has_member_of_old_cluster() {
   done < /configmap/aerospike.conf
   return 1
 }
+# On a device, the next witness overwrites the mark.
+remove_unwatched_marks() {
+  local path
+  for path in $paths; do is_device "$path" || rm -f -- "$path"__UNWATCHED_SUFFIX__; done
+} 2>/dev/null
 # A server that returns before the others have dropped it sends them none of its records.
 end_late_deletes() {
   local since=$SECONDS
@@ -96,5 +101,5 @@ end_late_deletes() {
     true > __WAITING_FILE__
     sleep 1
   done
-  store_beside_each_file ''
+  store_beside_each_file '' && remove_unwatched_marks
 }

@@ -26,8 +26,18 @@ read_witness() {
   fi
   witness=${witness%$'\n'}
 } 2>/dev/null
+# The pod before this one had an agent that did not watch its server, and may have missed a late delete.
+is_unwatched() {
+  local text='' mark=${1}__UNWATCHED_SUFFIX__
+  if is_device "$1"; then
+    IFS= read -r -d '' text < <(dd if="$1" bs=__MARK_BYTES__ skip=__MARK_BLOCK__ count=1 status=none)
+    [[ $text ]]
+  else
+    [[ -e $mark ]] && ! { IFS= read -r -d '' text < "$mark" && [[ ! $text ]]; }
+  fi
+} 2>/dev/null
 notes_late_deletes() {
   local witness
   read_witness "$1"
-  [[ $witness == *' late-deletes' ]]
+  [[ $witness == *' late-deletes' ]] || is_unwatched "$1"
 }

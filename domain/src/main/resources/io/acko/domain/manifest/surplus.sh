@@ -345,7 +345,7 @@ decide() {
   else
     say "namespace $namespace keeps its records: $why"
   fi
-  if has_late_deletes; then end_late_deletes; fi
+  if has_late_deletes; then end_late_deletes; else remove_unwatched_marks; fi
   # The next server can get records that the members of either witness lack.
   has_late_deletes || store_witness "${offered_key:+$POD_NAME $offered_key}"
 }

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AgentImageTrialTest {
   private static final String IMAGE = "registry.example/acko:new";
@@ -84,6 +85,18 @@ class AgentImageTrialTest {
                 + "\"}}}}}");
     ObservedCluster observed = limited.cluster.observed().withOperatorImage(Optional.of(IMAGE));
     assertThat(AgentImageTrial.of(observed).isPresent()).isEqualTo(isTested);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{podSpec: {sidecars: [{name: a, image: a, resources: {limits: {\"ephemeral-storage\": \"100Mi\"}}}]}}",
+        "{podSpec: {aerospikeContainer: {resources: {limits: {\"ephemeral-storage\": \"1Gi\"}}}}, storage: {volumes: [{name: a, source: {emptyDir: {}}, aerospike: {path: \"/a\"}}]}}"
+      })
+  void limitOfASidecarOrForAnEmptyDirLeavesNoRoom(String spec) {
+    ObservedCluster observed = new PreflightFixture(spec).cluster.observed();
+
+    assertThat(AgentImageTrial.of(observed.withOperatorImage(Optional.of(IMAGE)))).isEmpty();
   }
 
   @Test

@@ -156,7 +156,10 @@ public final class PodMapping {
         reportedMissingData,
         AgentRuntime.isIn(spec) || named(server, "env", SurplusScript.VARIABLE).isPresent(),
         ServerProbes.sparesWaitingServer(server),
-        AgentRuntime.fitsIn(server.map("resources")),
+        AgentRuntime.fitsIn(
+            Stream.of("initContainers", "containers")
+                .flatMap(spec::objects)
+                .map(one -> one.map("resources"))),
         Math.max(0, container.integer("restartCount").orElse(0) - (reportedMissingData ? 1 : 0)));
   }
 

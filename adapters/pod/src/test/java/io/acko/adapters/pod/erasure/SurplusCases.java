@@ -9,6 +9,7 @@ import io.acko.domain.manifest.LockHolder;
 import io.acko.domain.manifest.ScriptedNode;
 import io.acko.domain.observation.RestartWitness;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.pod.witness.UnwatchedMark;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -404,6 +405,19 @@ abstract class SurplusCases {
     assertThat(decide(5)).isEqualTo("keeps");
   }
 
+  @ParameterizedTest
+  @CsvSource({"unwatched, keeps", "'', empty"})
+  void markOfAnUnwatchedServerKeepsTheRecordsForOneStart(String mark, String outcome)
+      throws Exception {
+    leave();
+    write("shadow.dat.acko-unwatched", mark + "\0\0");
+
+    assertThat(decide()).isEqualTo(outcome);
+
+    assertThat(directory.resolve("shadow.dat.acko-unwatched")).doesNotExist();
+    assertThat(directory.resolve(WITNESS)).doesNotExist();
+  }
+
   @Test
   void noteOfLateDeletesStaysUntilTheOthersHaveDroppedTheServer() throws Exception {
     write(WITNESS, "demo-0-1 A0 late-deletes\n");
@@ -635,6 +649,19 @@ abstract class SurplusCases {
 
     assertThat(usedBlocks()).containsExactly(UNREAD_BLOCK);
     assertThat(directory.resolve("etc/emptied-namespaces")).hasContent("test");
+  }
+
+  @Test
+  void keepsARawDeviceWithTheMarkOfAnUnwatchedServer() throws Exception {
+    leaveWithDevice("test");
+    try (RandomAccessFile device = new RandomAccessFile(directory + "/test.raw", "rw")) {
+      device.seek(UnwatchedMark.of("", /* isDevice= */ true).offset());
+      device.writeBytes(UnwatchedMark.SET);
+    }
+
+    assertThat(decidesWithin(1)).isTrue();
+
+    assertThat(usedBlocks()).isEqualTo(USED_BLOCKS);
   }
 
   @Test

@@ -74,19 +74,6 @@ class SurplusTest extends SurplusCases {
         .isEqualTo(isNoted);
   }
 
-  @ParameterizedTest
-  @CsvSource({"unwatched, keeps", "'', empty"})
-  void markOfAnUnwatchedServerKeepsTheRecordsForOneStart(String mark, String outcome)
-      throws Exception {
-    leave();
-    write("shadow.dat.acko-unwatched", mark + "\0\0");
-
-    assertThat(decide()).isEqualTo(outcome);
-
-    assertThat(directory.resolve("shadow.dat.acko-unwatched")).doesNotExist();
-    assertThat(directory.resolve(WITNESS)).doesNotExist();
-  }
-
   @Override
   Watch startWatch() {
     return new SteppedWatch();
