@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -48,6 +49,12 @@ class StartScriptCasesTest {
   private final WhiteBoxCluster cluster = new WhiteBoxCluster(7);
 
   @TempDir Path directory;
+
+  /** Only an operator without an image gives its pods the script. */
+  @BeforeEach
+  void useScripts() {
+    cluster.env().operator().setImage(Optional.empty());
+  }
 
   /** What the script did. It reports a path exactly if it waits. */
   private record Outcome(Optional<String> report, boolean startsServer) {}
