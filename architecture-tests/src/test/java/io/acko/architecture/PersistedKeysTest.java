@@ -32,8 +32,7 @@ class PersistedKeysTest {
       BuildModule.files(BuildModule.DOMAIN.directory().resolve("src/main/resources"), ".sh")
           .stream()
           .map(BuildModule::read)
-          .collect(Collectors.joining("\n"))
-          .replace("$conf.used", "/etc/aerospike/aerospike.conf.used");
+          .collect(Collectors.joining("\n"));
 
   private static final String DEPLOYMENT =
       BuildModule.read(BuildModule.ROOT.resolve("bootstrap/chart/templates/deployment.yaml"));

@@ -62,6 +62,7 @@ class ReconcileOrderTest {
                 new IoResponse.VersionsRead(new Read(ObservedResourceVersions.of(view)));
             case IoRequest.UpdateStatus _ -> new IoResponse.Executed(published);
             case IoRequest.Write _, IoRequest.SendCommands _ -> new IoResponse.Executed(DONE);
+            case IoRequest.ReadAgents _ -> new IoResponse.AgentsRead(Map.of());
             case IoRequest.ReadConfig _,
                 IoRequest.CheckSuccessors _,
                 IoRequest.ReadSchedulingRoom _ ->

@@ -89,7 +89,7 @@ class DocumentedChangeEffectsTest {
             new ClusterKey("n", "c"),
             ClusterSpec.read(spec),
             _ -> new ReadResult.NotFound<>(),
-            Optional.empty(),
+            "acko",
             Instant.EPOCH);
     return manifests.rejection().isPresent()
         ? Optional.empty()

@@ -13,8 +13,9 @@ import io.acko.domain.backup.job.SampleJobs;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.manifest.AgentImage;
 import io.acko.domain.manifest.DefaultSecurityContext;
-import io.acko.domain.manifest.MigrationAgent;
+import io.acko.domain.manifest.InitContainerScript;
 import io.acko.domain.manifest.PreflightPodManifest;
 import io.acko.domain.manifest.ServerProbes;
 import io.acko.domain.manifest.SupervisorScript;
@@ -30,7 +31,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,16 +64,10 @@ class RenderedScriptsTest {
           new Suppression("SC2034", "NODE_IP=${BASH_REMATCH"),
           new Suppression("SC2034", "NODE_ID=$(printf"),
 
-          // These variables are meant to be empty.
-          new Suppression("SC1007", "local line previous= cause= verbose="),
-          new Suppression("SC1007", "silent= changed= migrating="),
-
           // The kubelet can rewrite the other form of command substitution.
           new Suppression("SC2006", "flock -n"),
           // The inner shell expands its own arguments.
           new Suppression("SC2016", "timeout 2 bash -c"),
-          // grep reads the error message, not file names.
-          new Suppression("SC2010", "grep -q 'No such file'"),
           // The Job sets these environment variables.
           new Suppression("SC2153", "<<<\"$NODES\""));
 
@@ -86,13 +80,13 @@ class RenderedScriptsTest {
   void scriptsPassShellCheck() throws IOException, InterruptedException {
     RequiredPrograms.need("the pod and Job scripts ARE NOT CHECKED", "shellcheck");
     objects().forEach(object -> collectScripts("", object));
-    // The probes and the migration agent evaluate scripts from environment variables.
+    // The probes evaluate a script from an environment variable.
     scripts.put("#!/usr/bin/env bash\n" + ServerProbes.SCRIPT, "probe");
-    scripts.put("#!/usr/bin/env bash\n" + MigrationAgent.SCRIPT, "migrations");
+    scripts.put(InitContainerScript.TEXT, "init");
     scripts.put("#!/usr/bin/env bash\n" + SupervisorScript.text("/agent"), "supervisor");
     assertThat(scripts.values())
-        .as("scripts of pods (8) and Jobs (6)")
-        .hasSizeGreaterThanOrEqualTo(14);
+        .as("scripts of pods (5) and Jobs (6)")
+        .hasSizeGreaterThanOrEqualTo(11);
 
     List<String> findings = shellCheck();
 
@@ -116,7 +110,7 @@ class RenderedScriptsTest {
                 rack,
                 DefaultSecurityContext.of(cluster, rack),
                 Map.of(),
-                Optional.empty())
+                AgentImage.UNKNOWN)
             .fullSize()
             .body());
     for (BackupDestination store : List.of(SampleJobs.S3, SampleJobs.PVC)) {

@@ -9,20 +9,15 @@ import java.util.Optional;
 /** Adds the operator's own image to each observed cluster. */
 public final class OperatorImageObserver implements ClusterObserver {
   private final ClusterObserver clusters;
-  private final Optional<String> image;
+  private final String image;
 
-  /**
-   * Creates the observer.
-   *
-   * @param image empty if the operator has not been told its image
-   */
-  public OperatorImageObserver(ClusterObserver clusters, Optional<String> image) {
+  public OperatorImageObserver(ClusterObserver clusters, String image) {
     this.clusters = clusters;
     this.image = image;
   }
 
   @Override
   public ReadResult<ObservedCluster> observe(ClusterKey key) {
-    return clusters.observe(key).map(cluster -> cluster.withOperatorImage(image));
+    return clusters.observe(key).map(cluster -> cluster.withOperatorImage(Optional.of(image)));
   }
 }

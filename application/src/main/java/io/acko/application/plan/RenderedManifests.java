@@ -55,13 +55,13 @@ public record RenderedManifests(
       ClusterKey key,
       ClusterSpec spec,
       TemplateRepository templates,
-      Optional<String> operatorImage,
+      String operatorImage,
       Instant now) {
     ClusterObserver none = _ -> new ReadResult.NotFound<>();
     ClusterResource created =
         new TemplateResolvingObserver(none, templates, () -> now)
             .resolve(fresh(key, NOT_CREATED_YET, spec));
-    return of(planner, created, operatorImage, now);
+    return of(planner, created, Optional.of(operatorImage), now);
   }
 
   /** Renders the resource as if it were new. Ignores {@code spec.paused}. */

@@ -35,7 +35,7 @@ public sealed interface IoRequest {
   default CallType callType() {
     return switch (this) {
       case Observe _, ReadSchedulingRoom _ -> CallType.OBSERVE;
-      case ReadNodes _ -> CallType.READ_NODES;
+      case ReadNodes _, ReadAgents _ -> CallType.READ_NODES;
       case ReadConfig _ -> CallType.READ_CONFIG;
       case DryRunApply _, CheckSuccessors _ -> CallType.DRY_RUN;
       case VerifyVersions _ -> CallType.VERIFY_VERSIONS;
@@ -50,6 +50,9 @@ public sealed interface IoRequest {
 
   /** Reads the state of the Aerospike nodes. The response is {@link IoResponse.NodesRead}. */
   record ReadNodes(List<AerospikeEndpoint> nodes, Duration timeout) implements IoRequest {}
+
+  /** Reads the states of the pods' agents. The response is {@link IoResponse.AgentsRead}. */
+  record ReadAgents(List<AerospikeEndpoint> agents, Duration timeout) implements IoRequest {}
 
   /** Reads the runtime configuration. The response is {@link IoResponse.ConfigRead}. */
   record ReadConfig(GetConfigQuery query, Duration timeout) implements IoRequest {}

@@ -10,8 +10,10 @@ import io.acko.domain.observation.ObservedRuntimeConfig;
 import io.acko.domain.observation.SuccessorFacts;
 import io.acko.domain.observation.UnwatchedResources;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.pod.AgentState;
 import io.acko.domain.spec.ObjectRef;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 
 /** The response to a {@link IoRequest}. */
@@ -19,6 +21,8 @@ public sealed interface IoResponse {
   record Observed(ReadResult<ObservedCluster> result) implements IoResponse {}
 
   record NodesRead(SortedMap<String, Reading<AerospikeNodeInfo>> nodes) implements IoResponse {}
+
+  record AgentsRead(Map<String, AgentState> states) implements IoResponse {}
 
   record ConfigRead(ObservedRuntimeConfig settings) implements IoResponse {}
 

@@ -135,7 +135,7 @@ public final class ReconcileRun {
   // Stage 1: observe.
 
   private Progress<Observation> observe() {
-    return readCaches().then(this::requireOwnWrites).then(this::readNodes);
+    return readCaches().then(this::requireOwnWrites).then(this::readAgents).then(this::readNodes);
   }
 
   private Progress<ObservedCluster> readCaches() {
@@ -163,6 +163,16 @@ public final class ReconcileRun {
           "the cache does not show the last write of " + unseen.get());
     }
     return new Progress.Continued<>(cached);
+  }
+
+  /** Comes before the nodes, so that a silent agent does not make their responses older. */
+  private Progress<ObservedCluster> readAgents(ObservedCluster cached) {
+    List<AerospikeEndpoint> agents = planner.agentsToQuery(cached);
+    IoRequest read = new IoRequest.ReadAgents(agents, ReconcileTimeouts.AGENT_REQUEST);
+    return new Progress.Continued<>(
+        agents.isEmpty()
+            ? cached
+            : cached.withAgents(requests.call(read, IoResponse.AgentsRead.class).states()));
   }
 
   private Progress<Observation> readNodes(ObservedCluster cached) {

@@ -108,6 +108,8 @@ public final class ReconcileCluster {
       case IoRequest.Observe _ -> new IoResponse.Observed(observer.observe(key));
       case IoRequest.ReadNodes(var nodes, var timeout) ->
           new IoResponse.NodesRead(infoReader.read(nodes, timeout));
+      case IoRequest.ReadAgents(var agents, var timeout) ->
+          new IoResponse.AgentsRead(infoReader.readAgents(agents, timeout));
       case IoRequest.ReadConfig(var query, var timeout) ->
           new IoResponse.ConfigRead(RuntimeConfigReader.read(commander, query, timeout));
 

@@ -602,6 +602,7 @@ class ReconcileRunTest {
           return switch (call) {
             case IoRequest.Observe _ -> new IoResponse.Observed(new ReadResult.Found<>(view));
             case IoRequest.ReadNodes _ -> new IoResponse.NodesRead(nodes);
+            case IoRequest.ReadAgents _ -> new IoResponse.AgentsRead(Map.of());
             case IoRequest.ReadConfig _ -> throw new IllegalStateException();
             case IoRequest.VerifyVersions _ ->
                 new IoResponse.VersionsRead(new Read(ObservedResourceVersions.of(view)));

@@ -185,7 +185,10 @@ class RetryAfterTest {
             case IoRequest.Write _ -> new IoResponse.Executed(written);
             case IoRequest.RecordEvent _ -> new IoResponse.EventRecorded();
             case IoRequest.UpdateStatus _ -> new IoResponse.Executed(published);
-            case IoRequest.ReadNodes _, IoRequest.ReadConfig _, IoRequest.SendCommands _ ->
+            case IoRequest.ReadNodes _,
+                IoRequest.ReadAgents _,
+                IoRequest.ReadConfig _,
+                IoRequest.SendCommands _ ->
                 throw new IllegalStateException(call.toString());
           };
         };

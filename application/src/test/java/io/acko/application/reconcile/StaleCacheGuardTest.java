@@ -368,6 +368,7 @@ class StaleCacheGuardTest {
       case IoRequest.Write _, IoRequest.SendCommands _, IoRequest.UpdateStatus _ ->
           new IoResponse.Executed(written);
       case IoRequest.RecordEvent _ -> new IoResponse.EventRecorded();
+      case IoRequest.ReadAgents _ -> new IoResponse.AgentsRead(Map.of());
       case IoRequest.ReadConfig _ -> throw new IllegalStateException(call.toString());
     };
   }

@@ -13,7 +13,7 @@ public enum Setting {
   JOB_IMAGE(
       "",
       "IMAGE",
-      "the operator's own image, for backup and restore Jobs (default: that of this version) and for the agent of the pods (default: that of a release; otherwise they run scripts)"),
+      "the operator's own image, for the agent of the database pods, and for backup and restore Jobs (default: that of this version)"),
   LEASE_NAMESPACE(
       "acko-system",
       "NAME",

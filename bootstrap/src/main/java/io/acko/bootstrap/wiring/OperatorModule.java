@@ -83,12 +83,15 @@ public final class OperatorModule extends AbstractModule {
     this.time = time;
   }
 
+  private String image() {
+    return settings.jobImage().orElse(BackupJob.localImage(VERSION));
+  }
+
   @Override
   protected void configure() {
     install(
         new CoreModule(
-            new ReconcilePlanner(VERSION, settings.breaker(), settings.delays()),
-            settings.jobImage()));
+            new ReconcilePlanner(VERSION, settings.breaker(), settings.delays()), image()));
     install(new KubernetesModule());
     install(new AerospikeModule());
     install(new ObservabilityModule(settings.telemetryPort(), VERSION));
@@ -178,8 +181,7 @@ public final class OperatorModule extends AbstractModule {
       LeaderStatus leadership,
       TimeSource time) {
     return new ReconcileBackup(
-        new BackupPlanner(
-            settings.breaker(), settings.jobImage().orElse(BackupJob.localImage(VERSION))),
+        new BackupPlanner(settings.breaker(), image()),
         resources,
         jobs,
         new TemplateResolvingObserver(clusters, templates, time),

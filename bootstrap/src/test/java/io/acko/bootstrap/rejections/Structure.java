@@ -14,6 +14,7 @@ import io.acko.domain.backup.job.JobManifest;
 import io.acko.domain.backup.job.SampleJobs;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.AgentImage;
 import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.NetworkPolicyManifest;
 import io.acko.domain.manifest.ServiceManifests;
@@ -117,6 +118,7 @@ record Structure(String path, JsonObject spec) {
         VolumeInitMarker.of(owner, rack, Optional.empty()),
         security,
         StatefulSetManifest.claimTemplates(owner, rack, Optional.empty(), security.profile()),
+        AgentImage.UNKNOWN,
         Optional.empty());
   }
 

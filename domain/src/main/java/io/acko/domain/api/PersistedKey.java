@@ -310,7 +310,7 @@ public enum PersistedKey {
       "acko.io/agent-image",
       "a StatefulSet and its ConfigMap",
       Writer.OPERATOR,
-      "The image from which new pods copy their agent. Without it, they run scripts. A change"
+      "The image for the pods' agent that has passed its test, or that a new cluster got. A change"
           + " never causes a restart."),
   TEMPLATE_HASH(
       Kind.ANNOTATION,
@@ -502,14 +502,15 @@ public enum PersistedKey {
       "aerospike-init.sh",
       "a rack's ConfigMap",
       Writer.OPERATOR,
-      "The script of the init container that writes the pod's aerospike.conf."),
+      "The script with which a pod without the agent writes its aerospike.conf. It stays while"
+          + " such a pod or pod template exists."),
   VOLUMES_SCRIPT(
       Kind.CONFIG_MAP_KEY,
       "aerospike-volumes.sh",
       "a rack's ConfigMap",
       Writer.OPERATOR,
-      "The script that initializes or wipes volumes. It is present only if the rack needs "
-          + "it."),
+      "The script with which a pod of 0.1.0 or 0.2.0 initializes or wipes volumes. The operator"
+          + " keeps it unchanged while a pod or pod template without the agent exists."),
   CONFIG_HASH_ENTRY(
       Kind.CONFIG_MAP_KEY,
       "config-hash",
@@ -747,6 +748,18 @@ public enum PersistedKey {
       Writer.SERVER_CONTAINER,
       "Shows the probes that the present server has not responded to any request yet, so that its "
           + "silence is no hang."),
+  AGENT_WAIT(
+      Kind.POD_FILE,
+      "/etc/aerospike/agent-wait",
+      "a pod",
+      Writer.SERVER_CONTAINER,
+      "Says what the pod waits for before it starts its server. The init containers write it too."),
+  KEPT_RECORDS(
+      Kind.POD_FILE,
+      "/etc/aerospike/kept-records",
+      "a pod",
+      Writer.SERVER_CONTAINER,
+      "Says why the pod kept the records of each Aerospike namespace at its last start."),
   MISSED_WRITES(
       Kind.POD_FILE,
       "/etc/aerospike/missed-writes",

@@ -43,14 +43,20 @@ public final class AdminPort {
         || !ServerConfig.supportsAdminPort(spec)) {
       return Optional.empty();
     }
+    Set<Integer> taken = takenPorts(spec, config);
+    return Stream.iterate(DEFAULT, port -> port + 1)
+        .filter(port -> !taken.contains(port))
+        .findFirst();
+  }
+
+  /** Returns the ports of the server, except its admin port, and those of the other containers. */
+  static Set<Integer> takenPorts(ClusterSpec spec, ServerConfig config) {
     Set<Integer> taken = new HashSet<>();
     taken.add(spec.monitoring().port());
     Stream.of(ServerPort.values()).map(config::number).forEach(taken::add);
     Stream.concat(spec.pod().sidecars().stream(), spec.pod().initContainers().stream())
         .flatMap(container -> container.objects("ports"))
         .forEach(port -> port.integer("containerPort").ifPresent(taken::add));
-    return Stream.iterate(DEFAULT, port -> port + 1)
-        .filter(port -> !taken.contains(port))
-        .findFirst();
+    return taken;
   }
 }

@@ -9,34 +9,38 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.plan.Manifest;
-import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
-import io.acko.domain.spec.Volume;
-import io.acko.domain.spec.VolumeSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Chooses the image from which new database pods copy their agent; see {@link AgentRuntime}.
- * Without an image, they run the scripts.
  *
  * <p>A new cluster takes the operator's image. An existing cluster keeps what it has until a test
  * pod has started a server with that image in its Kubernetes namespace. Otherwise the next drain
  * could end in {@code ImagePullBackOff}.
  */
 public final class AgentImage {
+  /** Stands for the image in a pod template that is only inspected, and never written. */
+  public static final String UNKNOWN = "acko";
+
   private static final String ANNOTATION = PersistedKey.AGENT_IMAGE.key();
 
   private AgentImage() {}
 
-  /** Returns the image for the pod templates of all racks. */
+  /** Returns the image that is known to work for this cluster, or that a new cluster takes. */
   public static Optional<String> of(ObservedCluster observed) {
     return offered(observed)
         .filter(image -> needsNoTest(observed, image) || hasPassedTest(observed, image))
-        .or(() -> recorded(observed).filter(_ -> hasRoomForCopy(observed)));
+        .or(() -> recorded(observed));
+  }
+
+  /** Returns the image for a pod template that must be built now, even if none has been tested. */
+  public static String forNewTemplate(ObservedCluster observed) {
+    return of(observed).or(() -> offered(observed)).orElse(UNKNOWN);
   }
 
   /** Returns the operator's image if the pod templates cannot have it yet. */
@@ -55,43 +59,13 @@ public final class AgentImage {
         image);
   }
 
-  /**
-   * Returns the annotations with which a StatefulSet, its pods and its ConfigMap record an image.
-   */
-  public static JsonObject annotations(Optional<String> image) {
-    return JsonObject.build().putText(ANNOTATION, image).build();
+  /** Returns the annotations with which a StatefulSet and its ConfigMap record {@link #of}. */
+  public static JsonObject annotations(ObservedCluster observed) {
+    return JsonObject.build().putText(ANNOTATION, of(observed)).build();
   }
 
   private static Optional<String> offered(ObservedCluster observed) {
-    return observed.kubernetes().operatorImage().filter(_ -> hasRoomForCopy(observed));
-  }
-
-  /** Only the pods show the limit that a LimitRange has added. */
-  private static boolean hasRoomForCopy(ObservedCluster observed) {
-    return observed.pods().stream().allMatch(pod -> pod.containers().hasRoomForAgent())
-        && observed.spec().racks().stream().allMatch(rack -> hasRoomForCopy(observed, rack));
-  }
-
-  private static boolean hasRoomForCopy(ObservedCluster observed, Rack rack) {
-    ClusterSpec spec = observed.spec();
-    List<JsonObject> resources =
-        Stream.concat(
-                Stream.of(
-                    ServerResources.of(observed.names(), spec, rack),
-                    spec.monitoring().resources()),
-                Stream.concat(spec.pod().sidecars().stream(), spec.pod().initContainers().stream())
-                    .map(container -> container.map("resources")))
-            .toList();
-    // The user has chosen the limit for the content of such a volume.
-    boolean isLimitTaken =
-        AgentRuntime.storageLimits(resources.stream()).findAny().isPresent()
-            && spec.storageOf(rack).volumes().stream().anyMatch(AgentImage::isEmptyDir);
-    return !isLimitTaken && AgentRuntime.fitsIn(resources.stream());
-  }
-
-  private static boolean isEmptyDir(Volume volume) {
-    return volume.source() instanceof VolumeSource.PassedThrough source
-        && source.field().equals("emptyDir");
+    return observed.kubernetes().operatorImage();
   }
 
   private static boolean needsNoTest(ObservedCluster observed, String image) {

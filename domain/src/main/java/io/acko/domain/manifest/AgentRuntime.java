@@ -3,10 +3,13 @@ package io.acko.domain.manifest;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.json.Quantity;
 import io.acko.domain.pod.AgentCommand;
 import io.acko.domain.pod.migration.MigrationTimes;
 import io.acko.domain.spec.ObjectNames;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,6 +23,9 @@ public final class AgentRuntime {
   /** The command of the operator's image that fills the directory, which is its argument. */
   public static final String INSTALL_COMMAND = "install-agent";
 
+  /** The variable that holds the server's service port. */
+  public static final String PORT_VARIABLE = "ACKO_SERVICE_PORT";
+
   /** Runs one {@link AgentCommand}. */
   public static final String LAUNCHER = "agent";
 
@@ -32,6 +38,8 @@ public final class AgentRuntime {
    */
   public static final String LEAST_STORAGE_LIMIT = "512Mi";
 
+  private static final String STORAGE = "ephemeral-storage";
+  private static final BigDecimal MEBIBYTE = BigDecimal.valueOf(1 << 20);
   private static final String DIRECTORY = ObjectNames.AGENT_DIRECTORY;
 
   /**
@@ -48,7 +56,7 @@ public final class AgentRuntime {
 
   private AgentRuntime() {}
 
-  /** Returns whether a pod, or the template of one, runs the agent in place of the scripts. */
+  /** Returns whether a pod, or the template of one, has the agent. */
   public static boolean isIn(JsonObject podSpec) {
     return podSpec
         .objects("initContainers")
@@ -67,8 +75,34 @@ public final class AgentRuntime {
         || limits.stream().anyMatch(limit -> !Quantity.isLarger(LEAST_STORAGE_LIMIT, limit));
   }
 
-  static Stream<String> storageLimits(Stream<JsonObject> resources) {
-    return resources.flatMap(one -> one.text("limits", "ephemeral-storage").stream());
+  /**
+   * Returns the resources of the init container that makes the copy. If any container has a limit
+   * for {@code ephemeral-storage}, this one raises the pod's limit, so that the copy takes nothing
+   * from what the user has planned. The pod's request stays the same.
+   *
+   * @param server the resources of the server container
+   * @param all those of each container
+   */
+  static JsonObject installerResources(JsonObject server, Stream<JsonObject> all) {
+    List<String> limits = storageLimits(all).toList();
+    if (limits.isEmpty()) {
+      return server;
+    }
+    BigDecimal bytes =
+        Stream.concat(limits.stream(), Stream.of(LEAST_STORAGE_LIMIT))
+            .flatMap(limit -> Quantity.parse(limit).stream())
+            .reduce(BigDecimal.ZERO, BigDecimal::add);
+    String limit = bytes.divide(MEBIBYTE, 0, RoundingMode.UP).toPlainString() + "Mi";
+    // Without a request, Kubernetes would take the limit.
+    String request =
+        server.text("requests", STORAGE).or(() -> server.text("limits", STORAGE)).orElse("0");
+    return server
+        .with("limits", server.map("limits").with(STORAGE, JsonValue.of(limit)))
+        .with("requests", server.map("requests").with(STORAGE, JsonValue.of(request)));
+  }
+
+  private static Stream<String> storageLimits(Stream<JsonObject> resources) {
+    return resources.flatMap(one -> one.text("limits", STORAGE).stream());
   }
 
   static List<String> command(AgentCommand command, List<String> arguments) {

@@ -8,10 +8,8 @@ import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.RecordedDefaults;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.spec.Rack;
-import io.acko.domain.state.storage.VolumeInitMarker;
-import java.util.Optional;
 
-/** Builds the ConfigMap of a rack: {@code aerospike.conf}, its hash and the init scripts. */
+/** Builds the ConfigMap of a rack: {@code aerospike.conf}, its hash and the entries for a start. */
 public final class ConfigMapManifest {
 
   private ConfigMapManifest() {}
@@ -20,7 +18,6 @@ public final class ConfigMapManifest {
    * The desired ConfigMap.
    *
    * @param conf the text of {@code aerospike.conf}
-   * @param mark present if the rack has volumes that are erased before the server starts
    * @param statusBackup the annotations from {@code StatusBackup.annotations}
    * @param startupFiles the entries that let a pod start without the operator
    */
@@ -28,7 +25,6 @@ public final class ConfigMapManifest {
       ClusterResource owner,
       Rack rack,
       String conf,
-      Optional<VolumeInitMarker> mark,
       JsonObject statusBackup,
       JsonObject startupFiles) {
     JsonObject data =
@@ -37,8 +33,6 @@ public final class ConfigMapManifest {
             .put(
                 ConfigHash.KEY,
                 ConfigHash.seal(ServerConfig.of(owner.spec(), rack).hash(owner.names()), conf))
-            .put(PersistedKey.INIT_SCRIPT.key(), InitContainerScript.TEXT)
-            .putText(PersistedKey.VOLUMES_SCRIPT.key(), mark.map(_ -> VolumeInitScript.TEXT))
             .build();
     return Manifest.owned(
         owner,

@@ -27,8 +27,8 @@ public record DefaultSecurityContext(PodProfile profile, boolean openShift) {
 
   /**
    * The capabilities that root needs to access other users' files, switch users or bind privileged
-   * ports. Without KILL, the start script cannot pass SIGTERM to a server that has switched to
-   * {@code service.user}.
+   * ports. Without KILL, the supervisor cannot pass SIGTERM to a server that has switched to {@code
+   * service.user}.
    */
   private static final List<String> ROOT_CAPABILITIES =
       List.of("CHOWN", "DAC_OVERRIDE", "FOWNER", "KILL", "NET_BIND_SERVICE", "SETGID", "SETUID");

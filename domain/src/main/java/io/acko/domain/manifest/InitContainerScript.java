@@ -8,11 +8,14 @@ import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.state.storage.EarlierConfigurations;
 import java.util.Map;
 
-/** The script of the init container that writes {@code aerospike.conf}. */
-final class InitContainerScript {
+/**
+ * The script with which a pod without the agent writes its {@code aerospike.conf}; see {@link
+ * OlderScripts}. It replaces the Go operator's script, which does not wait for the other members.
+ */
+public final class InitContainerScript {
 
   /** Copies the configuration and fills in the pod's addresses, name and node ID. */
-  static final String TEXT =
+  public static final String TEXT =
       ShellScript.load(InitContainerScript.class, PersistedKey.INIT_SCRIPT.key())
           .render(
               Map.ofEntries(
@@ -27,7 +30,7 @@ final class InitContainerScript {
                   Map.entry("HAVE_DATA_KEY", StartupFiles.MEMBERS_HAVE_DATA),
                   Map.entry("MINIMUM_KEY", StartupFiles.MIN_CLUSTER_SIZE),
                   Map.entry("LOST_PODS_KEY", StartupFiles.LOST_PODS),
-                  Map.entry("WAITING_FILE", SurplusScript.WAITING_FILE),
+                  Map.entry("WAITING_FILE", PersistedKey.AWAITING_COPIES.key()),
                   Map.entry("HASH_KEY", ConfigHash.KEY),
                   Map.entry("EARLIER_KEY", StartupFiles.EARLIER_CONFIGURATIONS),
                   Map.entry("EARLIER_FILE_PREFIX", StartupFiles.earlierConfiguration("")),

@@ -28,8 +28,9 @@ import java.util.stream.Stream;
 /**
  * Builds the NetworkPolicy or CiliumNetworkPolicy of a cluster. Only the cluster's own pods may
  * reach the fabric and heartbeat ports. Only the allowed clients may reach the service port. Only
- * the operator and the cluster's pods may reach the admin port. The metrics port is open to all,
- * unless another policy decides who is admitted (see {@link AdmittedClients}).
+ * the operator and the cluster's pods may reach the admin port and the {@link AgentPort}. The
+ * metrics port is open to all, unless another policy decides who is admitted (see {@link
+ * AdmittedClients}).
  */
 public final class NetworkPolicyManifest {
   private static final Pattern PORT = Pattern.compile("[0-9]{1,5}");
@@ -71,6 +72,7 @@ public final class NetworkPolicyManifest {
       servicePorts.add(config.servicePort());
       AdminPort.of(spec, config, defaults).ifPresent(port -> admin.ports().add(port));
     }
+    AgentPort.of(spec).ifPresent(port -> admin.ports().add(port));
     internal.ports().addAll(earlierInternalPorts(observed, ref));
     // The operator must still reach pods that run with an earlier configuration.
     observed.pods().forEach(pod -> servicePorts.add(pod.network().servicePort()));

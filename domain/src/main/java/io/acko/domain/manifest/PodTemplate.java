@@ -16,6 +16,8 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.pod.AgentCommand;
+import io.acko.domain.pod.PodVariables;
+import io.acko.domain.pod.refill.RefillStorage;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.CustomMetadata;
 import io.acko.domain.spec.NetworkSettings;
@@ -30,12 +32,13 @@ import io.acko.domain.state.topology.PodSpecHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Builds the pod template of a rack.
  *
  * @param mark present if the rack has PVCs that are initialized or wiped before the server starts
- * @param agentImage the result of {@link AgentImage#of}
+ * @param agentImage the result of {@link AgentImage#forNewTemplate}
  */
 public record PodTemplate(
     ObjectNames names,
@@ -43,10 +46,15 @@ public record PodTemplate(
     Rack rack,
     Optional<VolumeInitMarker> mark,
     DefaultSecurityContext security,
-    Optional<String> agentImage) {
+    String agentImage) {
 
   private static final JsonObject POD_NAME = envFromField("POD_NAME", "metadata.name");
   private static final JsonArray SERVER_ENV = JsonArray.of(POD_NAME);
+
+  /** The annotations that say what a pod's containers do. */
+  private static final List<String> ANNOTATIONS_OF_CONTAINERS =
+      List.of(
+          ObjectNames.TEMPLATE_HASH, ObjectNames.VOLUME_INIT_ID, ObjectNames.READINESS_GATE_STATE);
 
   /** The value of {@code spec.template} in the StatefulSet. */
   public JsonObject build() {
@@ -68,6 +76,27 @@ public record PodTemplate(
         "metadata",
         metadata.with(
             "annotations", annotations.with(ObjectNames.TEMPLATE_HASH, JsonValue.of(digest))));
+  }
+
+  /**
+   * Returns a stored template without the agent, with the parts of this one that change without a
+   * restart: the labels, the annotations and the blocked Kubernetes nodes.
+   */
+  JsonObject around(JsonObject stored) {
+    JsonObject metadata = metadata(spec.pod().metadata());
+    JsonObject annotations = metadata.map("annotations");
+    JsonObjectBuilder ofContainers = JsonObject.build();
+    for (String name : ANNOTATIONS_OF_CONTAINERS) {
+      annotations = annotations.without(name);
+      ofContainers.putText(name, stored.text("metadata", "annotations", name));
+    }
+    JsonObject affinity =
+        JsonObject.build()
+            .putUnlessEmpty("affinity", PodScheduling.affinity(names, spec, rack))
+            .build();
+    return JsonObject.of("spec", stored.map("spec").without("affinity").overlaidBy(affinity))
+        .with(
+            "metadata", metadata.with("annotations", annotations.overlaidBy(ofContainers.build())));
   }
 
   private JsonObject metadata(CustomMetadata user) {
@@ -145,7 +174,7 @@ public record PodTemplate(
 
   private JsonArray volumes(VolumeLayout layout) {
     List<JsonValue> volumes = new ArrayList<>(layout.podVolumes().items());
-    agentImage.ifPresent(_ -> volumes.add(AgentRuntime.VOLUME));
+    volumes.add(AgentRuntime.VOLUME);
     return JsonArray.of(volumes);
   }
 
@@ -164,16 +193,14 @@ public record PodTemplate(
   private JsonArray initContainers(
       VolumeLayout layout, ServerDirectories directories, List<String> refilled) {
     List<JsonValue> containers = new ArrayList<>();
-    agentImage
-        .map(AgentRuntime::installer)
-        .ifPresent(installer -> containers.add(withServerSettings(installer).build()));
-    containers.add(withAgent(configContainer(layout)));
+    containers.add(installer());
+    containers.add(AgentRuntime.mountedIn(configContainer(layout)));
     if (mark.isPresent()) {
       // Both containers read their command from a pod annotation, so they need no access to the API
       // server.
       containers.add(
-          withAgent(
-              volumeTask(ObjectNames.VOLUMES_CONTAINER, AgentCommand.PREPARE_VOLUMES, "prepare")
+          AgentRuntime.mountedIn(
+              running(ObjectNames.VOLUMES_CONTAINER, AgentCommand.PREPARE_VOLUMES, List.of())
                   .put(
                       "env",
                       JsonArray.of(
@@ -184,23 +211,20 @@ public record PodTemplate(
                   .putUnlessEmpty("volumeDevices", layout.prepareDevices())
                   .build()));
       containers.add(
-          withAgent(
-              volumeTask(ObjectNames.WAIT_VOLUMES_CONTAINER, AgentCommand.AWAIT_VOLUMES, "wait")
-                  .put("volumeMounts", JsonArray.of(VolumeLayout.SCRIPT_MOUNTS))
+          AgentRuntime.mountedIn(
+              running(ObjectNames.WAIT_VOLUMES_CONTAINER, AgentCommand.AWAIT_VOLUMES, List.of())
+                  .put("volumeMounts", JsonArray.of(VolumeLayout.COMMAND_MOUNTS))
                   .build()));
     }
     spec.pod().initContainers().forEach(user -> containers.add(layout.attachToInit(user)));
     if (layout.refills()) {
       // Runs after the user's init containers, which may provide the devices or access to the
       // files.
-      List<String> places = RefillScript.places(directories.conf(), refilled);
+      List<String> places = RefillStorage.in(directories.conf(), refilled).places();
       containers.add(
-          withAgent(
-              running(
-                      ObjectNames.REFILL_CONTAINER,
-                      AgentRuntime.command(AgentCommand.REFILL, places),
-                      RefillScript.command(places))
-                  .put("env", SERVER_ENV)
+          AgentRuntime.mountedIn(
+              running(ObjectNames.REFILL_CONTAINER, AgentCommand.REFILL, places)
+                  .put("env", withAgentPort(List.of(POD_NAME)))
                   .put("volumeMounts", layout.refillMounts())
                   .putUnlessEmpty("volumeDevices", layout.serverDevices())
                   .build()));
@@ -221,7 +245,7 @@ public record PodTemplate(
   private JsonArray containers(
       VolumeLayout layout, ServerConfig config, ServerDirectories directories) {
     List<JsonValue> containers = new ArrayList<>();
-    containers.add(withAgent(serverContainer(layout, config, directories)));
+    containers.add(AgentRuntime.mountedIn(serverContainer(layout, config, directories)));
     if (spec.monitoring().isEnabled()) {
       containers.add(ExporterSidecar.of(spec, config.servicePort(), security));
     }
@@ -244,30 +268,31 @@ public record PodTemplate(
     if (names.defaults().sandboxesLua()) {
       variables.add(env(LuaSandbox.VARIABLE, "true"));
     }
-    return running(
-            ObjectNames.INIT_CONTAINER,
-            AgentRuntime.command(AgentCommand.WRITE_CONF, List.of()),
-            List.of("bash", "/configmap/" + PersistedKey.INIT_SCRIPT.key()))
-        .put("env", JsonArray.of(variables))
+    return running(ObjectNames.INIT_CONTAINER, AgentCommand.WRITE_CONF, List.of())
+        .put("env", withAgentPort(variables))
         .put("volumeMounts", layout.initMounts())
         .putUnlessEmpty("volumeDevices", layout.initDevices())
         .build();
   }
 
-  private JsonObjectBuilder volumeTask(String name, AgentCommand command, String task) {
-    return running(
-        name,
-        AgentRuntime.command(command, List.of()),
-        List.of("bash", "/configmap/" + PersistedKey.VOLUMES_SCRIPT.key(), task));
+  private JsonObject installer() {
+    JsonObject server = ServerResources.of(names, spec, rack);
+    Stream<JsonObject> others =
+        Stream.concat(spec.pod().sidecars().stream(), spec.pod().initContainers().stream())
+            .map(container -> container.map("resources"));
+    JsonObject exporter =
+        spec.monitoring().isEnabled() ? spec.monitoring().resources() : JsonObject.EMPTY;
+    return withServerSettings(AgentRuntime.installer(agentImage))
+        .putUnlessEmpty(
+            "resources",
+            AgentRuntime.installerResources(
+                server, Stream.concat(Stream.of(server, exporter), others)))
+        .build();
   }
 
-  /** Builds a container with the server's image that runs the agent, or else a script. */
-  private JsonObjectBuilder running(String name, List<String> agent, List<String> script) {
-    return withServerImage(name, (agentImage.isPresent() ? agent : script).toArray(String[]::new));
-  }
-
-  private JsonObject withAgent(JsonObject container) {
-    return agentImage.isPresent() ? AgentRuntime.mountedIn(container) : container;
+  /** Builds an init container with the server's image that runs one command of the agent. */
+  private JsonObjectBuilder running(String name, AgentCommand command, List<String> arguments) {
+    return withServerImage(name, AgentRuntime.command(command, arguments).toArray(String[]::new));
   }
 
   private JsonObject serverContainer(
@@ -280,26 +305,21 @@ public record PodTemplate(
     }
     List<JsonObject> variables =
         new ArrayList<>(List.of(POD_NAME, env(ServerProbes.VARIABLE, ServerProbes.SCRIPT)));
-    if (agentImage.isEmpty()) {
-      variables.add(env(MigrationAgent.VARIABLE, MigrationAgent.SCRIPT));
-      variables.add(env(SurplusScript.VARIABLE, SurplusScript.TEXT));
-    }
-    variables.add(env(MigrationAgent.PORT_VARIABLE, String.valueOf(port)));
+    variables.add(env(AgentRuntime.PORT_VARIABLE, String.valueOf(port)));
     Optional<Integer> admin = adminPort();
     if (admin.isPresent()) {
       ports.add(containerPort(ObjectNames.ADMIN_PORT, admin.get()));
       variables.add(adminPortVariable(admin.get()));
     }
-    return running(
-            ObjectNames.SERVER_CONTAINER, AgentRuntime.SERVER_COMMAND, ServerStartScript.COMMAND)
+    AgentPort.of(spec).ifPresent(agent -> ports.add(containerPort(ObjectNames.AGENT_PORT, agent)));
+    return withServerImage(
+            ObjectNames.SERVER_CONTAINER, AgentRuntime.SERVER_COMMAND.toArray(String[]::new))
         .put("ports", JsonArray.of(ports))
         .put("startupProbe", ServerProbes.startup(names, port, probes))
         .put("readinessProbe", ServerProbes.readiness(names, port, probes))
         .put("livenessProbe", ServerProbes.liveness(port, probes))
-        .put(
-            "lifecycle",
-            agentImage.isPresent() ? AgentRuntime.lifecycle() : MigrationAgent.lifecycle())
-        .put("env", JsonArray.of(variables))
+        .put("lifecycle", AgentRuntime.lifecycle())
+        .put("env", withAgentPort(variables))
         .put("volumeMounts", layout.serverMounts(directories))
         .putUnlessEmpty("volumeDevices", layout.serverDevices())
         .build();
@@ -317,12 +337,18 @@ public record PodTemplate(
    */
   private JsonObjectBuilder withServerSettings(JsonObjectBuilder container) {
     return container
-        // The log explains failures that the scripts do not report themselves.
+        // The log explains failures that the agent does not report itself.
         .put("terminationMessagePolicy", "FallbackToLogsOnError")
         .putUnlessEmpty("resources", ServerResources.of(names, spec, rack))
         .putUnlessEmpty(
             "securityContext",
             security.ofContainer(spec.pod(), spec.pod().serverSecurityContext()));
+  }
+
+  private JsonArray withAgentPort(List<JsonObject> variables) {
+    Optional<JsonObject> agent =
+        AgentPort.of(spec).map(port -> env(PodVariables.AGENT_PORT, String.valueOf(port)));
+    return JsonArray.of(Stream.concat(variables.stream(), agent.stream()).toList());
   }
 
   private Optional<Integer> adminPort() {

@@ -90,7 +90,7 @@ public final class PreflightPodManifest {
   private final DefaultSecurityContext security;
   private final Map<String, String> labels;
   private final ServerConfig config;
-  private final Optional<String> agentImage;
+  private final String agentImage;
 
   /** The PVC and hostPath volumes, which the preflight pod replaces with emptyDirs. */
   private final List<Volume> replaced;
@@ -100,7 +100,7 @@ public final class PreflightPodManifest {
       Rack rack,
       DefaultSecurityContext security,
       Map<String, String> labels,
-      Optional<String> agentImage) {
+      String agentImage) {
     this.agentImage = agentImage;
     this.owner = owner;
     this.labels = labels;
@@ -125,7 +125,7 @@ public final class PreflightPodManifest {
       Rack rack,
       DefaultSecurityContext security,
       Map<String, String> labels,
-      Optional<String> agentImage) {
+      String agentImage) {
     return new PreflightPodManifest(owner, rack, security, labels, agentImage).build();
   }
 
@@ -141,7 +141,7 @@ public final class PreflightPodManifest {
       Map<String, String> labels,
       String image) {
     ObjectNames names = owner.names();
-    JsonObject full = of(owner, rack, security, Map.of(), Optional.of(image)).fullSize().body();
+    JsonObject full = of(owner, rack, security, Map.of(), image).fullSize().body();
     JsonObject annotations = full.map("metadata").map("annotations");
     JsonObject spec =
         withPull(onlyOwn(onlyOwn(full.map("spec"), "initContainers"), "containers"), image)
@@ -219,8 +219,7 @@ public final class PreflightPodManifest {
             owner.spec().pod().hostNetwork());
     ConfFile conf = adapter.adapt(config.withoutSeeds(names, owner.spec()));
     JsonObject files =
-        ConfigMapManifest.of(
-                owner, rack, conf.text(), Optional.empty(), JsonObject.EMPTY, JsonObject.EMPTY)
+        ConfigMapManifest.of(owner, rack, conf.text(), JsonObject.EMPTY, JsonObject.EMPTY)
             .body()
             .map("data");
 
@@ -245,8 +244,7 @@ public final class PreflightPodManifest {
         SchedulingConstraints.applied(owner, rack.id(), security).equals(Optional.of(constraints));
     JsonObject affinity = real.map("affinity").without("podAntiAffinity");
     Manifest fullSize = pod(spec, affinity, annotations, keepsPlacement);
-    // Several sizes often give the same spec. Each pod is built only once, because its hashes cover
-    // all scripts.
+    // Several sizes often give the same spec. Each pod is built only once, because hashing is slow.
     List<JsonObject> smallSpecs =
         PreflightSize.ALL.stream()
             .map(size -> size.applyTo(spec))
@@ -355,8 +353,8 @@ public final class PreflightPodManifest {
   }
 
   /**
-   * Returns the pod's volumes. The configuration and the scripts come from annotations of the pod,
-   * because the rack's ConfigMap still has the files from before the change.
+   * Returns the pod's volumes. The configuration comes from annotations of the pod, because the
+   * rack's ConfigMap still has the files from before the change.
    */
   private JsonArray volumes(JsonObject real, JsonObject files) {
     List<String> empty =

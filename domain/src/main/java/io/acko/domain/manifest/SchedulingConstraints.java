@@ -64,7 +64,8 @@ public record SchedulingConstraints(
   public static SchedulingConstraints of(
       ObjectNames names, ClusterSpec spec, Rack rack, DefaultSecurityContext security) {
     return read(
-        new PodTemplate(names, spec, rack, Optional.empty(), security, Optional.empty()).podSpec());
+        new PodTemplate(names, spec, rack, Optional.empty(), security, AgentImage.UNKNOWN)
+            .podSpec());
   }
 
   /**

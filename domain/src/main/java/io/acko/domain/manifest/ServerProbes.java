@@ -128,7 +128,7 @@ public final class ServerProbes {
                 String.valueOf(Math.min(MAX_JOIN_WAIT.toSeconds(), allowed / 2)),
                 UNANSWERED_FILE));
     if (tuning.startup().has("failureThreshold")) {
-      arguments.add(SurplusScript.WAITING_FILE);
+      arguments.add(PersistedKey.AWAITING_COPIES.key());
     }
     return run("startup", port, timing, arguments.toArray(String[]::new));
   }

@@ -2,8 +2,6 @@ package io.acko.domain.manifest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.acko.domain.api.PersistedKey;
-import io.acko.domain.pod.witness.UnwatchedMark;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -30,31 +28,10 @@ public final class ShellScript {
   public static final String INFO_FUNCTION = load(ShellScript.class, "info.sh").render();
 
   /**
-   * Defines the bash function {@code lock_data_file}, which every script calls before it lets a
-   * server use a data file, or empties or deletes one.
+   * Defines the bash function {@code lock_data_file}, which the supervisor calls before it lets a
+   * server use a data file.
    */
   static final String LOCK_FUNCTION = load(ShellScript.class, "lock.sh").render().stripTrailing();
-
-  /** Defines the bash functions that erase a raw device. They need a function {@code say}. */
-  static final String ERASE_FUNCTIONS =
-      load(ShellScript.class, "erase.sh").render().stripTrailing();
-
-  /**
-   * Defines the checks of which server has last used a file. They need {@link #ERASE_FUNCTIONS}.
-   */
-  static final String ORIGIN_FUNCTIONS =
-      load(ShellScript.class, "origin.sh")
-          .render(
-              Map.of(
-                  "WITNESS_SUFFIX",
-                  PersistedKey.WITNESS.key(),
-                  "UNWATCHED_SUFFIX",
-                  PersistedKey.UNWATCHED_DATA_FILE.key(),
-                  "MARK_BYTES",
-                  UnwatchedMark.BLOCK_BYTES,
-                  "MARK_BLOCK",
-                  UnwatchedMark.of("", /* isDevice= */ true).block()))
-          .stripTrailing();
 
   private final String name;
   private final String text;

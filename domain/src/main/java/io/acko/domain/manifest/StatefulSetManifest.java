@@ -30,7 +30,8 @@ public final class StatefulSetManifest {
    * The desired StatefulSet.
    *
    * @param claimTemplates the result of {@link #claimTemplates}
-   * @param agentImage the result of {@link AgentImage#of}
+   * @param agentImage the result of {@link AgentImage#forNewTemplate}
+   * @param keptTemplate a stored pod template without the agent, whose containers stay
    */
   public static Manifest of(
       ClusterResource owner,
@@ -40,8 +41,10 @@ public final class StatefulSetManifest {
       Optional<VolumeInitMarker> mark,
       DefaultSecurityContext security,
       JsonArray claimTemplates,
-      Optional<String> agentImage) {
+      String agentImage,
+      Optional<JsonObject> keptTemplate) {
     ObjectNames names = owner.names();
+    PodTemplate template = new PodTemplate(names, owner.spec(), rack, mark, security, agentImage);
     return ManifestFragments.owned(
         owner,
         names.statefulSet(rack.id()),
@@ -49,7 +52,6 @@ public final class StatefulSetManifest {
             new TreeMap<>(),
             annotations
                 .overlaidBy(security.profile().annotations())
-                .overlaidBy(AgentImage.annotations(agentImage))
                 .overlaidBy(RecordedDefaults.annotations(owner))),
         JsonObject.build()
             .put("serviceName", names.headlessService().name())
@@ -57,9 +59,7 @@ public final class StatefulSetManifest {
             .put("podManagementPolicy", owner.spec().pod().podManagementPolicy().text())
             .put("updateStrategy", JsonObject.of("type", "OnDelete"))
             .put("selector", ManifestFragments.podSelector(names))
-            .put(
-                "template",
-                new PodTemplate(names, owner.spec(), rack, mark, security, agentImage).build())
+            .put("template", keptTemplate.map(template::around).orElseGet(template::build))
             .putUnlessEmpty("volumeClaimTemplates", claimTemplates));
   }
 

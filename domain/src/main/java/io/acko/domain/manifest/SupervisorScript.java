@@ -59,7 +59,7 @@ public final class SupervisorScript {
             Map.entry("UNWATCHED", UnwatchedMark.SET),
             Map.entry("SILENCE_SECONDS", UnwatchedMark.SILENCE.toSeconds()),
             Map.entry("SILENCES_AT_START", START_TIMEOUT.dividedBy(UnwatchedMark.SILENCE)),
-            Map.entry("SERVICE_PORT_VARIABLE", MigrationAgent.PORT_VARIABLE),
+            Map.entry("SERVICE_PORT_VARIABLE", AgentRuntime.PORT_VARIABLE),
             Map.entry("UNANSWERED_FILE", PersistedKey.UNANSWERED.key()),
             Map.entry("WAITING_FILE", PersistedKey.AWAITING_COPIES.key()),
             Map.entry("MISSED_WRITES_FILE", PersistedKey.MISSED_WRITES.key()),

@@ -11,6 +11,8 @@ import static io.acko.domain.manifest.ManifestFragments.volume;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.pod.PodPaths;
+import io.acko.domain.pod.migration.HoldDeadline;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Storage;
 import io.acko.domain.spec.Volume;
@@ -59,10 +61,10 @@ record VolumeLayout(
   private static final JsonObject CONFIG_MOUNT = mount(CONFIG_VOLUME, "/etc/aerospike");
 
   /**
-   * The mounts that {@link VolumeInitScript} needs: the ConfigMap with the script, the emptyDir in
-   * which the script records its progress, and the file with the operator's command.
+   * The mounts that both init containers of the volumes need: the ConfigMap, the emptyDir in which
+   * they record their progress, and the file with the operator's command.
    */
-  static final List<JsonValue> SCRIPT_MOUNTS =
+  static final List<JsonValue> COMMAND_MOUNTS =
       List.of(CONFIG_MAP_MOUNT, CONFIG_MOUNT, readOnlyMount(COMMAND_VOLUME, COMMAND_DIRECTORY));
 
   /** The volumes of the pod that are not PVCs. */
@@ -87,9 +89,9 @@ record VolumeLayout(
         downwardApiVolume(
             ObjectNames.MIGRATION_HOLD_VOLUME,
             Map.of(
-                MigrationAgent.FILE,
+                HoldDeadline.FILE_NAME,
                 annotationField(ObjectNames.MIGRATION_HOLD),
-                ServerStartScript.SETTINGS_FILE,
+                PodPaths.APPLIED_SETTINGS_NAME,
                 annotationField(ObjectNames.APPLIED_SETTINGS))));
     if (gated) {
       volumes.add(annotationVolume(GATE_VOLUME, "state", ObjectNames.READINESS_GATE_STATE));
@@ -122,7 +124,8 @@ record VolumeLayout(
     mounts.addAll(dataMounts());
     mounts.add(CONFIG_MOUNT);
     mounts.add(CONFIG_MAP_MOUNT);
-    mounts.add(readOnlyMount(ObjectNames.MIGRATION_HOLD_VOLUME, MigrationAgent.DIRECTORY));
+    mounts.add(
+        readOnlyMount(ObjectNames.MIGRATION_HOLD_VOLUME, ObjectNames.MIGRATION_HOLD_DIRECTORY));
     if (gated) {
       mounts.add(readOnlyMount(GATE_VOLUME, "/readiness-gate"));
     }
@@ -161,7 +164,7 @@ record VolumeLayout(
 
   /** The mounts of the init container that initializes and wipes volumes. */
   JsonArray prepareMounts() {
-    List<JsonValue> mounts = new ArrayList<>(SCRIPT_MOUNTS);
+    List<JsonValue> mounts = new ArrayList<>(COMMAND_MOUNTS);
     preparedVolumes(/* block= */ false)
         .forEach(name -> mounts.add(mount(name, PREPARE_DIRECTORY + name)));
     return JsonArray.of(mounts);

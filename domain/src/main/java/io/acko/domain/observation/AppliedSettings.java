@@ -14,8 +14,8 @@ import java.util.stream.Stream;
  *
  * <p>A server keeps such a value only in memory, and a restarted container still has the
  * configuration file from the creation of its pod. The operator therefore records the values in an
- * annotation of the pod, once the server has accepted them. The start script writes them into the
- * file before each start, so that a crash undoes nothing, even while the operator is stopped.
+ * annotation of the pod, once the server has accepted them. The agent writes them into the file
+ * before each start, so that a crash undoes nothing, even while the operator is stopped.
  *
  * <p>The annotation names the file on its first line, and then has one line for each setting:
  *
@@ -39,8 +39,8 @@ public record AppliedSettings(String file, String runId, List<Setting> settings)
   public static final String NO_RUN = "none";
 
   /**
-   * A line of the annotation. The start script accepts the same characters, so that a value can
-   * neither name a path nor open a section.
+   * A line of the annotation. The agent accepts the same characters, so that a value can neither
+   * name a path nor open a section.
    */
   private static final Pattern LINE = Pattern.compile("([^ ]+) ([-a-z0-9]+) ([-\\w=,.]+)");
 

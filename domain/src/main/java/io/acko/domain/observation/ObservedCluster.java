@@ -4,6 +4,7 @@ import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.pod.AgentState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
@@ -286,7 +287,8 @@ public record ObservedCluster(
                 aerospike.settings(),
                 Optional.empty(),
                 Optional.empty(),
-                aerospike.service()));
+                aerospike.service(),
+                aerospike.agents()));
     return !resource.defaults().resolvesConflictsByTime() && ServerClocks.agree(queried)
         ? queried.withResource(resource.withDefaults(resource.defaults().withAgreedClocks()))
         : queried;
@@ -301,6 +303,26 @@ public record ObservedCluster(
         .isPresent();
   }
 
+  /**
+   * Returns the state of a pod's agent. It is empty for an older pod, or if the port is blocked.
+   */
+  public Optional<AgentState> agent(String pod) {
+    return Optional.ofNullable(aerospike.agents().get(pod));
+  }
+
+  public ObservedCluster withAgents(Map<String, AgentState> states) {
+    return new ObservedCluster(
+        resource,
+        kubernetes,
+        new AerospikeState(
+            aerospike.nodes(),
+            aerospike.settings(),
+            aerospike.firstKeyReading(),
+            aerospike.migrationReading(),
+            aerospike.service(),
+            states));
+  }
+
   public ObservedCluster withSettings(ObservedRuntimeConfig settings) {
     return new ObservedCluster(
         resource,
@@ -310,7 +332,8 @@ public record ObservedCluster(
             settings,
             aerospike.firstKeyReading(),
             aerospike.migrationReading(),
-            aerospike.service()));
+            aerospike.service(),
+            aerospike.agents()));
   }
 
   /**
@@ -326,7 +349,8 @@ public record ObservedCluster(
             aerospike.settings(),
             reading,
             aerospike.migrationReading(),
-            aerospike.service()));
+            aerospike.service(),
+            aerospike.agents()));
   }
 
   /**
@@ -342,7 +366,8 @@ public record ObservedCluster(
             aerospike.settings(),
             aerospike.firstKeyReading(),
             Optional.of(MigrationReading.after(previous, this, now)),
-            aerospike.service()));
+            aerospike.service(),
+            aerospike.agents()));
   }
 
   /**
@@ -361,7 +386,8 @@ public record ObservedCluster(
             aerospike.settings(),
             aerospike.firstKeyReading(),
             aerospike.migrationReading(),
-            previous.after(this, now)));
+            previous.after(this, now),
+            aerospike.agents()));
   }
 
   private ObservedCluster with(KubernetesState other) {

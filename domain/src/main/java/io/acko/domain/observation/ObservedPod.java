@@ -197,13 +197,18 @@ public record ObservedPod(
   }
 
   /**
-   * Returns whether the pod has the migration agent. This script runs beside the server,
-   * temporarily speeds up or pauses migrations, and restores the settings afterwards. Pods with an
-   * older template lack the agent.
+   * Returns whether the pod can speed up or pause migrations for a while, and restores the settings
+   * afterwards. A pod from the Go operator cannot.
    */
   public boolean hasMigrationAgent() {
     return revision.serverMounts().stream()
         .anyMatch(mount -> mount.volume().equals(ObjectNames.MIGRATION_HOLD_VOLUME));
+  }
+
+  /** Returns whether the pod has the agent from the operator's image, as it does from 0.3.0 on. */
+  public boolean hasAgent() {
+    return revision.serverMounts().stream()
+        .anyMatch(mount -> mount.volume().equals(ObjectNames.AGENT_CONTAINER));
   }
 
   /** Returns whether the pod cannot pull the image of its agent, and so has run no container. */

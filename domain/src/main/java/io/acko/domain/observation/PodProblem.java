@@ -190,8 +190,8 @@ public record PodProblem(
    * the rename of a data file. The kubelet starts it again, so the pod has no problem, and its
    * server is still {@link ServerContainerState#ABSENT}.
    *
-   * <p>This holds only for the container's first run. The start script repeats its report after
-   * each crash, and a crash loop must not look healthy in between.
+   * <p>This holds only for the container's first run. The agent repeats its report after each
+   * crash, and a crash loop must not look healthy in between.
    *
    * @param restarts how often the container had been restarted before the run that has ended
    */
@@ -256,7 +256,7 @@ public record PodProblem(
         return String.join("; ", lines.subList(warned ? i - 1 : i, i + 1));
       }
     }
-    // If the pod does not use the operator's start script, the message is the end of the log. After
+    // If the pod does not use the operator's supervisor, the message is the end of the log. After
     // an abort, that is a stack trace and a memory dump, so the last line names no cause.
     if (lines.stream().anyMatch(line -> line.startsWith("WARNING (as): (signal.c"))) {
       return lines.stream()

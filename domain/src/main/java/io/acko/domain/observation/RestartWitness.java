@@ -42,7 +42,7 @@ public record RestartWitness(
     others = List.copyOf(others);
   }
 
-  /** Returns the format that {@code surplus.sh} reads. */
+  /** Returns the format that a pod reads. */
   public String text() {
     StringBuilder text = new StringBuilder(pod + " " + clusterKey + " " + (others.size() + 1));
     factors.forEach((name, factor) -> text.append(' ').append(name).append('=').append(factor));

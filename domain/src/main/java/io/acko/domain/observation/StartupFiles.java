@@ -140,7 +140,7 @@ public final class StartupFiles {
 
   /**
    * Returns an entry that counts pods. The result is empty unless the entry is a single digit from
-   * 1 to 9. The pod's scripts follow the same rule.
+   * 1 to 9. The pod follows the same rule.
    */
   public static Optional<Integer> number(JsonObject data, String key) {
     return data.text(key).filter(text -> text.matches("[1-9]")).map(Integer::valueOf);

@@ -1,6 +1,7 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.aerospike.parameter.ServerVersion;
+import io.acko.domain.pod.AgentState;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.NamespaceHistory;
 import io.acko.domain.status.Store;
@@ -47,7 +48,7 @@ public final class WaitingServers {
         && observed
             .pod(name)
             .filter(pod -> pod.server() == ServerContainerState.RUNNING && !pod.terminating())
-            .filter(pod -> !hasBeenMember(observed.storedState().disruption(), pod))
+            .filter(pod -> hasNeverResponded(observed, pod))
             .isPresent()
         && observed.allMembersRespond();
   }
@@ -55,6 +56,14 @@ public final class WaitingServers {
   /** Returns whether the pod's server has loaded its records: it responds, or it waits. */
   public static boolean respondsOrWaits(ObservedCluster observed, String pod) {
     return observed.node(pod).known().isPresent() || isWaiting(observed, pod);
+  }
+
+  /** The pod's agent knows this. For any other pod, the status gives a hint. */
+  private static boolean hasNeverResponded(ObservedCluster observed, ObservedPod pod) {
+    return observed
+        .agent(pod.name())
+        .map(agent -> agent.server() == AgentState.Server.STARTING)
+        .orElseGet(() -> !hasBeenMember(observed.storedState().disruption(), pod));
   }
 
   /** Returns whether the status has recorded the present run of the container in a cluster. */

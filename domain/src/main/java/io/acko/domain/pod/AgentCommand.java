@@ -31,6 +31,11 @@ public enum AgentCommand {
    */
   public static final int START_AGAIN_CODE = 75;
 
+  /** Returns whether the command opens the state port. No two such commands run at once. */
+  public boolean reportsState() {
+    return this == WRITE_CONF || this == REFILL || this == PREPARE || this == WATCH;
+  }
+
   /** Returns the command's name on the command line. */
   public String word() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

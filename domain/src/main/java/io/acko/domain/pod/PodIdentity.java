@@ -8,9 +8,16 @@ import java.util.Optional;
  *
  * @param servicePort the service port of its server, which it also assumes for the other servers
  * @param adminPort a port that still accepts connections at {@code proto-fd-max}
+ * @param agentPort where its agent and the other agents report their {@link AgentState}
  */
-public record PodIdentity(String name, int servicePort, Optional<Integer> adminPort) {
+public record PodIdentity(
+    String name, int servicePort, Optional<Integer> adminPort, Optional<Integer> agentPort) {
   public static final String LOOPBACK = "127.0.0.1";
+
+  /** Describes a pod whose agent reports no state. */
+  public PodIdentity(String name, int servicePort, Optional<Integer> adminPort) {
+    this(name, servicePort, adminPort, Optional.empty());
+  }
 
   /** Returns the address at which the pod watches its own server. */
   public HostAndPort ownServer() {

@@ -5,5 +5,8 @@ public final class PodVariables {
   /** The number of the admin port, if the pod is to have one. */
   public static final String ADMIN_PORT = "ACKO_ADMIN_PORT";
 
+  /** The number of the port on which the agent reports its state, if it is to do so. */
+  public static final String AGENT_PORT = "ACKO_AGENT_PORT";
+
   private PodVariables() {}
 }

@@ -52,7 +52,6 @@ public sealed interface Computation<T> {
       Rack rack,
       List<String> existingPods,
       SortedMap<String, Integer> deferredFactors,
-      Optional<VolumeInitMarker> mark,
       JsonObject statusBackup,
       JsonObject startupFiles)
       implements Computation<Manifest> {
@@ -67,7 +66,7 @@ public sealed interface Computation<T> {
           ServerConfig.of(owner.spec(), rack)
               .withFactors(deferredFactors)
               .render(owner.names(), owner.spec(), existingPods);
-      return ConfigMapManifest.of(owner, rack, conf, mark, statusBackup, startupFiles);
+      return ConfigMapManifest.of(owner, rack, conf, statusBackup, startupFiles);
     }
   }
 
@@ -80,12 +79,21 @@ public sealed interface Computation<T> {
       Optional<VolumeInitMarker> mark,
       DefaultSecurityContext security,
       JsonArray claimTemplates,
-      Optional<String> agentImage)
+      String agentImage,
+      Optional<JsonObject> keptTemplate)
       implements Computation<Manifest> {
     @Override
     public Manifest compute() {
       return StatefulSetManifest.of(
-          owner, rack, replicas, annotations, mark, security, claimTemplates, agentImage);
+          owner,
+          rack,
+          replicas,
+          annotations,
+          mark,
+          security,
+          claimTemplates,
+          agentImage,
+          keptTemplate);
     }
   }
 
@@ -95,7 +103,7 @@ public sealed interface Computation<T> {
       Rack rack,
       DefaultSecurityContext security,
       Map<String, String> labels,
-      Optional<String> agentImage)
+      String agentImage)
       implements Computation<PreflightPods> {
     @Override
     public PreflightPods compute() {

@@ -11,6 +11,7 @@ import io.acko.domain.breaker.ReconcileInputHash;
 import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.json.JsonDigest;
+import io.acko.domain.manifest.AgentPort;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
@@ -76,9 +77,16 @@ public final class ReconcilePlanner {
    * Returns the Aerospike nodes to query before planning. There are none once deletion proceeds.
    */
   public List<AerospikeEndpoint> nodesToQuery(ObservedCluster observed) {
-    return observed.resource().deleting() && !DeletionPolicy.keepsRunning(observed)
-        ? List.of()
-        : observed.queriedServers();
+    return nodesMatter(observed) ? observed.queriedServers() : List.of();
+  }
+
+  /** Returns the agents whose states to read before planning. */
+  public List<AerospikeEndpoint> agentsToQuery(ObservedCluster observed) {
+    return nodesMatter(observed) ? AgentPort.toQuery(observed) : List.of();
+  }
+
+  private static boolean nodesMatter(ObservedCluster observed) {
+    return !observed.resource().deleting() || DeletionPolicy.keepsRunning(observed);
   }
 
   /** Returns the runtime configuration to read before planning; empty without a dynamic change. */

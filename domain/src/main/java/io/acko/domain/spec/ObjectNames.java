@@ -131,6 +131,9 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
    */
   public static final String ADMIN_PORT = "aerospike-admin";
 
+  /** The name of the port on which a pod's agent reports its state. */
+  public static final String AGENT_PORT = "aerospike-agent";
+
   public static final String INIT_CONTAINER = "aerospike-init";
 
   /** The init container that initializes or wipes volumes. */

@@ -1037,7 +1037,7 @@ public enum Reason implements ApiEnum {
   AGENT_IMAGE_UNUSABLE(
       "AgentImageUnusable",
       Category.REVISION,
-      "a test pod does not start with the operator's image, so the cluster keeps its pod template; it runs and changes as before",
+      "a test pod does not start with the operator's image, so the cluster keeps its pod template; if that template has no agent, an edit that restarts pods waits",
       "remove the cause that the message quotes; for a private registry, add its pull secret to the pods' service account, which restarts no pod, or to podSpec.imagePullSecrets if that is set; then delete the test pod"),
   OPERATOR_UPGRADED(
       "OperatorUpgraded",

@@ -108,8 +108,8 @@ await_end() { while kill -0 "$1"; do wait "$1"; done; wait "$1"; } 2>/dev/null
 server='' is_stopping=''
 # shellcheck disable=SC2317,SC2329 # the trap calls it
 stop() {
-  [ -n "$server" ] || exit 143
   is_stopping=1
+  [ -n "$server" ] || return 0
   [ -e "$unanswered" ] || ! kill -0 "$server" || run_agent_for __LAST_CHECK_SECONDS__ __LAST_CHECK__
   kill -TERM "$server"
 } 2>/dev/null
@@ -118,6 +118,8 @@ trap 'kill -HUP "$server"' HUP
 # The subshell becomes the server. No other process inherits the locks, so they end with the server.
 run_server "$@" >&3 2>&3 3>&- &
 server=$!
+# A signal can arrive after the server has started, and before its PID is known.
+[ -z "$is_stopping" ] || stop
 exec 3>&-
 keep_agent & keeper=$!
 await_response & asker=$!

@@ -80,6 +80,19 @@ class RequiredMembersTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"READY,1,false", "READY,0,true", "ENDED,1,true"})
+  void missedQueryDoesNotUndoAScaleDown(
+      ServerContainerState silent, String connections, boolean needed) {
+    TestCluster cluster = withoutCluster(scalingDown(true));
+    cluster.reporting("statistics/heartbeat_connections", connections);
+
+    cluster.pod("demo-0-0").server(silent).unreachable();
+
+    assertThat(new RequiredMembers(pods("0 1 2"), 2).dependOn(pods("2"), cluster.safety()))
+        .isEqualTo(needed);
+  }
+
+  @ParameterizedTest
   @CsvSource({"RUNNING,3", "READY,2"})
   void resumeRequiresAllMembersUntilTheLastIsReady(ServerContainerState last, int minimum) {
     TestCluster cluster = stable(3, 2);

@@ -93,7 +93,7 @@ class OwnMachineTemplateTest {
             spec.racks().getFirst(),
             Optional.empty(),
             new DefaultSecurityContext(PodProfile.NON_ROOT, false),
-            Optional.empty())
+            AgentImage.UNKNOWN)
         .build();
   }
 

@@ -221,7 +221,7 @@ class PodTemplateTest {
     Optional<VolumeInitMarker> mark =
         VolumeInitMarker.of(Clusters.resource(spec), rack, Optional.empty());
     return new PodTemplate(
-            new ObjectNames(Clusters.KEY), spec, rack, mark, security, Optional.empty())
+            new ObjectNames(Clusters.KEY), spec, rack, mark, security, AgentImage.UNKNOWN)
         .build()
         .map("spec");
   }
@@ -235,7 +235,7 @@ class PodTemplateTest {
             rack,
             DefaultSecurityContext.of(observed, rack),
             Map.of(),
-            Optional.empty())
+            AgentImage.UNKNOWN)
         .fullSize()
         .body()
         .map("spec");

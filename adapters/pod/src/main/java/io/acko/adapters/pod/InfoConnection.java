@@ -67,17 +67,20 @@ final class InfoConnection implements PodNetwork.Connection {
   }
 
   private void send(String command) throws IOException {
-    byte[] line = (command + "\n").getBytes(UTF_8);
-    ByteBuffer message = ByteBuffer.allocate(HEADER_BYTES + line.length);
-    socket
-        .getOutputStream()
-        .write(message.putLong(VERSION_AND_TYPE | line.length).put(line).array());
+    socket.getOutputStream().write(message(command));
     responseIsDue = true;
+  }
+
+  /** Returns the message that has this one line. */
+  static byte[] message(String text) {
+    byte[] line = (text + "\n").getBytes(UTF_8);
+    ByteBuffer message = ByteBuffer.allocate(HEADER_BYTES + line.length);
+    return message.putLong(VERSION_AND_TYPE | line.length).put(line).array();
   }
 
   private String receive(Deadline deadline) throws IOException {
     if (header.hasRemaining()) {
-      fill(header, deadline);
+      fill(socket, header, deadline);
       // Any other version or type makes this number negative or huge.
       long length = header.getLong(0) ^ VERSION_AND_TYPE;
       if (length < 0 || length > MAX_RESPONSE_BYTES) {
@@ -85,7 +88,7 @@ final class InfoConnection implements PodNetwork.Connection {
       }
       body = ByteBuffer.allocate((int) length);
     }
-    fill(body, deadline);
+    fill(socket, body, deadline);
     String text = new String(body.array(), UTF_8);
     header.clear();
     body = ByteBuffer.allocate(0);
@@ -93,7 +96,7 @@ final class InfoConnection implements PodNetwork.Connection {
     return text;
   }
 
-  private void fill(ByteBuffer buffer, Deadline deadline) throws IOException {
+  static void fill(Socket socket, ByteBuffer buffer, Deadline deadline) throws IOException {
     while (buffer.hasRemaining()) {
       socket.setSoTimeout(deadline.millisLeft());
       int count =

@@ -19,7 +19,6 @@ import io.acko.application.port.runtime.LeaderStatus;
 import io.acko.application.port.runtime.TimeSource;
 import io.acko.application.usecase.ReconcileCluster;
 import io.acko.domain.reconcile.ReconcilePlanner;
-import java.util.Optional;
 
 /**
  * Wires the reconcile use case to its ports. {@code acko run} combines it with the modules of the
@@ -27,14 +26,14 @@ import java.util.Optional;
  */
 public final class CoreModule extends AbstractModule {
   private final ReconcilePlanner reconciliation;
-  private final Optional<String> image;
+  private final String image;
 
   /**
    * Creates the module.
    *
-   * @param image the operator's own image, if it is known
+   * @param image the operator's own image
    */
-  public CoreModule(ReconcilePlanner reconciliation, Optional<String> image) {
+  public CoreModule(ReconcilePlanner reconciliation, String image) {
     this.image = image;
     this.reconciliation = reconciliation;
   }

@@ -3,6 +3,7 @@ package io.acko.application.pod.conf;
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
 import io.acko.application.pod.start.AwaitMembers;
+import io.acko.application.pod.state.AgentNotes;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.pod.InitResult;
 import io.acko.domain.pod.conf.OwnConf;
@@ -36,6 +37,7 @@ public final class PrepareConf implements PodTask<InitResult> {
         namespace.obstacle(ports.configMapEntry(StartupFiles.KUBERNETES_NAMESPACE));
     if (obstacle.isPresent()) {
       ports.log().say(WriteConf.LOG_PREFIX + obstacle.get());
+      new AgentNotes(ports).waitFor(OwnNamespace.WAIT);
       return new Wait<>(OwnConf.PAUSE);
     }
     return new ContinueWith<>(

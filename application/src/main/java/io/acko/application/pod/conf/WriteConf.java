@@ -2,7 +2,9 @@ package io.acko.application.pod.conf;
 
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
+import io.acko.application.pod.state.AgentNotes;
 import io.acko.domain.api.PersistedKey;
+import io.acko.domain.pod.AgentWait;
 import io.acko.domain.pod.InitResult;
 import io.acko.domain.pod.PodPaths;
 import io.acko.domain.pod.conf.AccessAddresses;
@@ -78,10 +80,12 @@ public final class WriteConf implements PodTask<InitResult> {
         "waiting for the operator to provide "
             + missing.get()
             + ", see the status of the AerospikeCluster");
+    new AgentNotes(ports).waitFor(AgentWait.forOperator("its access addresses"));
     return new Wait<>(OwnConf.PAUSE);
   }
 
   private Next<InitResult> write(OwnConf conf) {
+    new AgentNotes(ports).endWait();
     // The server's container applies only the dynamic settings that were recorded for this hash.
     if (!ports.files().write(PodPaths.OWN_CONF, conf.text())
         || !ports.files().write(PersistedKey.CONF_HASH.key(), conf.hash() + "\n")) {

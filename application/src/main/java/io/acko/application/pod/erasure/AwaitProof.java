@@ -2,7 +2,11 @@ package io.acko.application.pod.erasure;
 
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
+import io.acko.application.pod.state.AgentNotes;
+import io.acko.application.pod.state.AgentQuery;
 import io.acko.application.pod.witness.MemberQuery;
+import io.acko.domain.pod.AgentState;
+import io.acko.domain.pod.AgentWait;
 import io.acko.domain.pod.surplus.Claim;
 import io.acko.domain.pod.surplus.SurplusProof;
 import io.acko.domain.pod.surplus.WitnessChoice;
@@ -53,11 +57,15 @@ final class AwaitProof implements PodTask<Optional<String>> {
 
   private SurplusProof.Answer ask() {
     Instant askedAt = ports.clock().wallTime();
-    Optional<MemberReport> report = MemberQuery.ask(ports, proof.member().host());
-    return new SurplusProof.Answer(report, askedAt, ports.clock().wallTime());
+    String host = proof.member().host();
+    Optional<MemberReport> report = MemberQuery.ask(ports, host);
+    Instant answeredAt = ports.clock().wallTime();
+    Optional<AgentState> agent = report.isEmpty() ? AgentQuery.ask(ports, host) : Optional.empty();
+    return new SurplusProof.Answer(report, askedAt, answeredAt, agent);
   }
 
   private void announceWait() {
+    new AgentNotes(ports).waitFor(AgentWait.forCopies(proof.claim().namespace()));
     if (WaitingNote.write(ports)) {
       ports
           .log()

@@ -2,6 +2,7 @@ package io.acko.application.pod.erasure;
 
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
+import io.acko.application.pod.state.AgentNotes;
 import io.acko.application.pod.witness.WitnessFiles;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.failure.Reading;
@@ -18,7 +19,7 @@ import java.util.Optional;
 
 /** Tries the proof with each witness of one namespace. The result says whether it starts empty. */
 final class DiscardNamespace implements PodTask<Boolean> {
-  private static final String CANNOT_EMPTY = "cannot empty the storage";
+  private static final String CANNOT_EMPTY = "it cannot empty the storage";
 
   private final PodPorts ports;
   private final StoredNamespace namespace;
@@ -138,6 +139,7 @@ final class DiscardNamespace implements PodTask<Boolean> {
 
   private Next<Boolean> keep(String reason) {
     say("keeps its records: " + reason);
+    new AgentNotes(ports).keep(namespace.name(), reason);
     return new Done<>(false);
   }
 

@@ -2,6 +2,7 @@ package io.acko.application.pod.erasure;
 
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
+import io.acko.application.pod.state.AgentNotes;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.pod.StoredNamespace;
@@ -42,6 +43,7 @@ public final class DiscardSurplus implements PodTask<List<String>> {
         ports
             .configMapEntry(StartupFiles.RESTART_WITNESS)
             .flatMap(entry -> WitnessChoice.offerTo(ports.pod().name(), entry));
+    new AgentNotes(ports).forgetLastStart();
     PodTask<List<String>> all = PodTask.of(List.of());
     for (StoredNamespace namespace : ports.ownConf().storedNamespaces()) {
       all = all.then(empty -> decide(namespace, offer, empty));
@@ -55,6 +57,7 @@ public final class DiscardSurplus implements PodTask<List<String>> {
         .then(
             isEmpty -> {
               ports.storage().releaseLocks();
+              new AgentNotes(ports).endWait();
               List<String> empty = isEmpty ? note(emptyBefore, namespace) : emptyBefore;
               return new EndWitness(ports, namespace, offer).then(_ -> PodTask.of(empty));
             });

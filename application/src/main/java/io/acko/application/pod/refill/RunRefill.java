@@ -3,10 +3,12 @@ package io.acko.application.pod.refill;
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
 import io.acko.application.pod.erasure.EraseStorage;
+import io.acko.application.pod.state.AgentNotes;
 import io.acko.application.port.pod.PodNetwork;
 import io.acko.domain.aerospike.info.HostAndPort;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.pod.AgentWait;
 import io.acko.domain.pod.InfoReply;
 import io.acko.domain.pod.InitResult;
 import io.acko.domain.pod.PodPaths;
@@ -67,6 +69,7 @@ public final class RunRefill implements PodTask<InitResult> {
       case RefillWait.Continue(RefillWait next, String reason) -> {
         wait = next;
         say(reason);
+        new AgentNotes(ports).waitFor(AgentWait.forRefill(reason));
         yield new Wait<>(RefillWait.PAUSE);
       }
       case RefillWait.Keep(String reason) -> end(reason);
@@ -152,6 +155,7 @@ public final class RunRefill implements PodTask<InitResult> {
 
   private Next<InitResult> done(InitResult result, String line) {
     ports.storage().releaseLocks();
+    new AgentNotes(ports).endWait();
     say(line);
     return new Done<>(result);
   }

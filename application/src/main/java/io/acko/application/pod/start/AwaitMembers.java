@@ -2,10 +2,12 @@ package io.acko.application.pod.start;
 
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
+import io.acko.application.pod.state.AgentNotes;
 import io.acko.application.port.pod.PodNetwork;
 import io.acko.domain.aerospike.info.HostAndPort;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.pod.AgentWait;
 import io.acko.domain.pod.ConfLines;
 import io.acko.domain.pod.PortState;
 import io.acko.domain.pod.conf.OwnNamespace;
@@ -70,6 +72,7 @@ public final class AwaitMembers implements PodTask<AwaitMembers.Result> {
           ownNamespace().obstacle(ports.configMapEntry(StartupFiles.KUBERNETES_NAMESPACE));
       if (obstacle.isPresent()) {
         ports.log().say(LOG_PREFIX + obstacle.get());
+        new AgentNotes(ports).waitFor(OwnNamespace.WAIT);
         return new Wait<>(PAUSE);
       }
       stage = Stage.MEMBERS;
@@ -81,7 +84,7 @@ public final class AwaitMembers implements PodTask<AwaitMembers.Result> {
         search = search.after(stateOf(search.next().orElseThrow()));
       }
       if (!search.hasSucceeded()) {
-        return pause(search.failure());
+        return pause(search.failure(), AgentWait.forMembers(search.reached(), search.required()));
       }
       stage = Stage.PEERS;
     }
@@ -116,7 +119,7 @@ public final class AwaitMembers implements PodTask<AwaitMembers.Result> {
       }
       case PeerSearch.Unclear unclear -> {
         stage = Stage.PEERS;
-        yield pause(unclear.message());
+        yield pause(unclear.message(), AgentWait.forPeers(unclear.obstacle()));
       }
     };
   }
@@ -127,8 +130,9 @@ public final class AwaitMembers implements PodTask<AwaitMembers.Result> {
     }
   }
 
-  private Next<Result> pause(String why) {
+  private Next<Result> pause(String why, AgentWait wait) {
     ports.log().say(LOG_PREFIX + why);
+    new AgentNotes(ports).waitFor(wait);
     if (reason.isWatchedByProbe()) {
       // The file keeps a startup probe with a time limit from ending the container.
       ports.files().write(PersistedKey.AWAITING_COPIES.key(), "");
@@ -138,6 +142,7 @@ public final class AwaitMembers implements PodTask<AwaitMembers.Result> {
   }
 
   private Next<Result> done() {
+    new AgentNotes(ports).endWait();
     return new Done<>(new Result(lastPauseEnd));
   }
 }

@@ -2,6 +2,7 @@ package io.acko.application.pod.start;
 
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
+import io.acko.application.pod.state.AgentNotes;
 import io.acko.application.pod.witness.UnwatchedMarks;
 import io.acko.application.port.pod.TextFiles;
 import io.acko.domain.api.PersistedKey;
@@ -55,6 +56,7 @@ public final class PrepareServer implements PodTask<StartOrder> {
     files.delete(PersistedKey.JOINED.key());
     // Until the server has responded once, no probe may take its silence for a hang.
     files.write(PersistedKey.UNANSWERED.key(), "");
+    new AgentNotes(ports).endWait();
     ContainerRun run = facts.containerRun();
     Optional<String> report = run.report(facts.members());
     // Without the note, every run would end with the report, and no server would ever start.

@@ -4,8 +4,10 @@ import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.pod.AgentState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 
 /** Reads the state of Aerospike nodes with info commands. */
@@ -22,4 +24,14 @@ public interface AerospikeInfoReader {
    */
   SortedMap<String, Reading<AerospikeNodeInfo>> read(
       List<AerospikeEndpoint> nodes, Duration timeout);
+
+  /**
+   * Queries the agents of pods in parallel. Never throws. Without their states, the status only
+   * explains less, so an implementation need not override this method.
+   *
+   * @return the state of each agent that has responded, by pod name
+   */
+  default Map<String, AgentState> readAgents(List<AerospikeEndpoint> agents, Duration timeout) {
+    return Map.of();
+  }
 }

@@ -16,7 +16,7 @@ final class ServerProcessRules {
   private static final String SERVICE = "spec.aerospikeConfig.service.";
 
   /**
-   * The highest value to which the start script of the server container raises the limit of open
+   * The highest value to which the supervisor of the server container raises the limit of open
    * files.
    */
   private static final BigInteger MAX_OPEN_FILES = BigInteger.valueOf(1_048_576);

@@ -16,7 +16,7 @@ import io.acko.domain.spec.Rack;
  */
 public record AerospikeNodeId(int rack, int ordinal) {
 
-  /** The placeholder in {@code aerospike.conf} that the pod's init script replaces. */
+  /** The placeholder in {@code aerospike.conf} that the pod's init container replaces. */
   public static final String PLACEHOLDER = "MY_NODE_ID";
 
   /** The {@code printf} format of the id, for rack and ordinal. */

@@ -1,6 +1,7 @@
 package io.acko.domain.aerospike.info;
 
 import io.acko.domain.failure.Reading;
+import io.acko.domain.pod.AgentState;
 import java.math.BigInteger;
 import java.util.Base64;
 import java.util.List;
@@ -19,6 +20,10 @@ public final class InfoCommands {
   /** Clears the list of former cluster members. */
   public static final InfoCommand<OkResponse> SERVICES_ALUMNI_RESET =
       new InfoCommand<>(InfoText.of("services-alumni-reset"), InfoValueParser::ok);
+
+  /** Goes to a pod's agent instead of its server. */
+  public static final InfoCommand<String> AGENT_STATE =
+      new InfoCommand<>(InfoText.of(AgentState.COMMAND), InfoValueParser::nonBlank);
 
   public static final InfoCommand<String> BUILD =
       new InfoCommand<>(InfoText.of("build"), InfoValueParser::version);

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A request to speed up or hold the migrations of one server for a while. The migration agent, a
- * script beside the server, carries out the request (ADR 0096).
+ * A request to speed up or hold the migrations of one server for a while. The agent beside the
+ * server carries out the request (ADR 0096).
  *
  * <p>A hold is a pause of migrations while a pod is away. It is used when the other Aerospike nodes
  * have no room for a copy of that pod's records.
@@ -14,8 +14,10 @@ import java.util.stream.IntStream;
  * <p>Both the operator and other pods send requests, and the server's info port is the only channel
  * that they share. The sender therefore sets {@code migrate-max-num-incoming} to a reserved value,
  * which the agent reads. After a request for more speed, the reserved value stays set until the
- * agent has restored all settings. The agent confirms a hold by replacing the value with 0. The
- * header of {@code migration-agent.sh} describes the protocol.
+ * agent has restored all settings. The agent confirms a hold by replacing the value with 0. It
+ * refuses a request by putting the previous value back. No request ends a hold. Every other value,
+ * also 0, is an administrator's: it returns when a request has ended, and stays if it was set
+ * meanwhile.
  *
  * @param value the value of {@link #INCOMING}
  */

@@ -206,7 +206,8 @@ public record RequiredMembers(List<String> pods, int count) {
     if (!others.removeAll(removed)) {
       return false;
     }
-    List<String> running = available(observed, others);
+    List<String> running = new ArrayList<>(available(observed, others));
+    running.addAll(connectedButSilent(observed, others));
     boolean isOutage =
         !context.nodes().isEmpty() && FormedCluster.allOf(observed).isEmpty() && !areAmong(running);
     // If one of the last two servers is cut off, both look alike. One of them can still connect.
@@ -215,6 +216,32 @@ public record RequiredMembers(List<String> pods, int count) {
     boolean wouldEndOutage = areAmong(Stream.concat(mayConnect, removed.stream()).toList());
     boolean isReverted = observed.names().pods(context.spec()).containsAll(removed);
     return !areAmong(others) || (isOutage && (wouldEndOutage || isReverted));
+  }
+
+  /**
+   * Returns as many silent pods as a server has heartbeat connections that no response explains. A
+   * server can miss a query in the moment in which the others form their next cluster, and that is
+   * no outage. The connection to a server that hangs or has ended closes within seconds.
+   */
+  private static List<String> connectedButSilent(ObservedCluster observed, List<String> pods) {
+    List<String> all = observed.pods().stream().map(ObservedPod::name).toList();
+    int connected =
+        all.stream()
+            .flatMap(
+                pod ->
+                    observed
+                        .node(pod)
+                        .flatMap(node -> node.membership().connections())
+                        .known()
+                        .stream())
+            .mapToInt(connections -> connections + 1)
+            .max()
+            .orElse(0);
+    return pods.stream()
+        .filter(pod -> observed.pod(pod).filter(ObservedPod::isServerStarted).isPresent())
+        .filter(pod -> !WaitingServers.respondsOrWaits(observed, pod))
+        .limit(Math.max(0, connected - loaded(observed, all).size()))
+        .toList();
   }
 
   /** Returns whether enough of the pods are among these members. */

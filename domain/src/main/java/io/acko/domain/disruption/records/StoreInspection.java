@@ -209,9 +209,9 @@ public record StoreInspection(
   }
 
   /**
-   * Returns whether the pod's start script has found a data file missing or a device empty, and
-   * waits for the other pods. The cluster does not give up the records of such a pod, because its
-   * disk may only be unmounted.
+   * Returns whether the pod has found a data file missing or a device empty, and waits for the
+   * other pods. The cluster does not give up the records of such a pod, because its disk may only
+   * be unmounted.
    */
   public boolean waitsWithoutData() {
     return hasReportedMissingData() && !hasStarted();

@@ -300,8 +300,7 @@ public final class DataLossDetector {
 
   /**
    * Returns how few of the intact holders were enough to form this cluster. A node without records
-   * counts towards its own minimum, which the operator or the start script normally raises for
-   * that.
+   * counts towards its own minimum, which the operator or the pod normally raises for that.
    */
   private static int lowestMinimum(FormedCluster cluster, List<String> intact) {
     int others = (int) cluster.pods().stream().filter(pod -> !intact.contains(pod)).count();

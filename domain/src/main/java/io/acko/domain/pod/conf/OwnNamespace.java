@@ -1,6 +1,7 @@
 package io.acko.domain.pod.conf;
 
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.pod.AgentWait;
 import io.acko.domain.pod.ConfLines;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -14,6 +15,10 @@ import java.util.regex.Pattern;
  * @param name empty if the pod cannot tell
  */
 public record OwnNamespace(Optional<String> name) {
+  /** The wait while there is an {@link #obstacle}. */
+  public static final AgentWait WAIT =
+      AgentWait.forOperator("a ConfigMap for this Kubernetes namespace");
+
   public static final String HOSTS_FILE = "/etc/hosts";
   public static final String RESOLVER_FILE = "/etc/resolv.conf";
 

@@ -1,6 +1,9 @@
 package io.acko.domain.pod.refill;
 
+import io.acko.domain.aerospike.conffile.ConfBlock;
+import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.pod.StoredNamespace;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -12,6 +15,21 @@ import java.util.List;
 public record RefillStorage(List<String> places) {
   public RefillStorage {
     places = List.copyOf(places);
+  }
+
+  /** Returns the storage that a configuration gives these Aerospike namespaces. */
+  public static RefillStorage in(ConfFile conf, List<String> namespaces) {
+    List<String> places = new ArrayList<>();
+    for (ConfBlock namespace : conf.blocks("namespace")) {
+      String name = String.join(" ", namespace.label());
+      new ConfFile(namespace.items())
+          .blocks("storage-engine").stream()
+              .filter(_ -> namespaces.contains(name))
+              .flatMap(engine -> engine.settings("file", "device"))
+              .flatMap(setting -> setting.values().stream())
+              .forEach(path -> places.add(name + "=" + path));
+    }
+    return new RefillStorage(places);
   }
 
   /** Returns those of these Aerospike namespaces that have any storage. */

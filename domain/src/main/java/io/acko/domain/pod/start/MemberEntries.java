@@ -48,7 +48,7 @@ public record MemberEntries(
   }
 
   /** Returns the name of the pod in a DNS name of the form {@code POD.SERVICE...}. */
-  static String podOf(String host) {
+  public static String podOf(String host) {
     return host.split("\\.", 2)[0];
   }
 

@@ -1,6 +1,7 @@
 package io.acko.domain.pod.surplus;
 
 import io.acko.domain.observation.RestartWitness;
+import io.acko.domain.pod.AgentState;
 import io.acko.domain.pod.witness.MemberReport;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,8 +68,13 @@ public record SurplusProof(
    * @param report empty if the member did not respond
    * @param askedAt the wall-clock time before the question
    * @param answeredAt the wall-clock time after it
+   * @param agent the state of the member's agent, which the pod asks only if there is no report
    */
-  public record Answer(Optional<MemberReport> report, Instant askedAt, Instant answeredAt) {}
+  public record Answer(
+      Optional<MemberReport> report,
+      Instant askedAt,
+      Instant answeredAt,
+      Optional<AgentState> agent) {}
 
   /** What follows from an answer. */
   public sealed interface Outcome {}
@@ -96,6 +102,9 @@ public record SurplusProof(
 
   /** Takes the answer of {@link #member}. */
   public Outcome after(Answer answer, Duration now) {
+    if (answer.agent().filter(agent -> agent.server() != AgentState.Server.STARTED).isPresent()) {
+      return new Failed(member().host() + " has restarted");
+    }
     if (answer.report().isEmpty()) {
       // It may only be busy. If it has failed, any member that responds will soon show that.
       return silences + 1 >= MAX_SILENCES

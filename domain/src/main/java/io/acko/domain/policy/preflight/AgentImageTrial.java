@@ -10,6 +10,8 @@ import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.state.topology.RackStatefulSet;
+import io.acko.domain.state.topology.RackTopology;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,6 +25,11 @@ import java.util.Optional;
  * @param sizes the test pod with rising resources, of which the first admitted one is created
  */
 public record AgentImageTrial(ObservedCluster observed, String image, List<Manifest> sizes) {
+  /** Describes a pod whose limit for ephemeral storage leaves no room for the agent. */
+  public static final String NO_ROOM =
+      "a LimitRange or a policy gives it less than %s of ephemeral-storage; set any limit for that in spec.podSpec.aerospikeContainer.resources"
+          .formatted(AgentRuntime.LEAST_STORAGE_LIMIT);
+
   /** A pod that has failed is replaced at this age. The kubelet itself retries only a pull. */
   private static final Duration RETRY_AGE = Duration.ofMinutes(10);
 
@@ -44,7 +51,8 @@ public record AgentImageTrial(ObservedCluster observed, String image, List<Manif
 
   /**
    * The test waits for a quiet cluster, because its pod could take the room of a database pod or of
-   * a preflight. A cluster whose pods cannot pull their present image would never become quiet.
+   * a preflight. A cluster whose pods cannot pull their present image would never become quiet. One
+   * without the agent only needs a machine for each pod, because its new pods lack protections.
    */
   private static boolean isTimeForTest(ObservedCluster observed) {
     ClusterResource resource = observed.resource();
@@ -54,7 +62,18 @@ public record AgentImageTrial(ObservedCluster observed, String image, List<Manif
             && pods.size() >= Math.max(1, resource.spec().size())
             && pods.stream().allMatch(pod -> pod.ready() && !pod.terminating())
             && !RestartPreflight.isDue(observed);
-    return isQuiet || pods.stream().anyMatch(ObservedPod::lacksAgentImage);
+    boolean hasAllPods =
+        pods.size() >= Math.max(1, replicas(observed))
+            && pods.stream().allMatch(pod -> pod.nodeName().isPresent() && !pod.terminating());
+    return isQuiet
+        || (hasAllPods && KeptTemplate.awaitsAgent(observed))
+        || pods.stream().anyMatch(ObservedPod::lacksAgentImage);
+  }
+
+  private static int replicas(ObservedCluster observed) {
+    return RackTopology.of(observed).statefulSets().stream()
+        .mapToInt(RackStatefulSet::replicas)
+        .sum();
   }
 
   /** Creates the test pod. */
@@ -73,9 +92,7 @@ public record AgentImageTrial(ObservedCluster observed, String image, List<Manif
     if (pod().isPresent()) {
       return pod().get().containers().hasRoomForAgent()
           ? pod().get().problem()
-          : Optional.of(
-              "a LimitRange or a policy gives it less than %s of ephemeral-storage; set that limit in spec.podSpec.aerospikeContainer.resources"
-                  .formatted(AgentRuntime.LEAST_STORAGE_LIMIT));
+          : Optional.of(NO_ROOM);
     }
     return rejection(sizes.getLast()).filter(_ -> admitted().isEmpty()).map(Failure::message);
   }

@@ -174,7 +174,7 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
                 rack,
                 DefaultSecurityContext.of(observed, rack),
                 InheritedLabels.ofPreflight(observed),
-                AgentImage.of(observed)));
+                AgentImage.forNewTemplate(observed)));
     return new Preflight(observed, rack, sizes);
   }
 
@@ -203,16 +203,25 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
     if (set.isEmpty()) {
       return false;
     }
-    ClusterResource resource = observed.resource();
-    DesiredRevision current = DesiredRevision.of(set.get());
-    DesiredRevision next = DesiredRevision.of(resource, rack, set.get());
-    if (next.hasPodSpecOf(current)
-        && (next.configHash().equals(current.configHash()) || isDynamic(observed, rack))) {
+    if (restartsNoPod(observed, rack, set.get())) {
       return false;
     }
-    return !wasApplied(resource, rack.id(), next)
+    // A revision that has run without the agent says nothing about the agent's image.
+    if (KeptTemplate.awaitsAgent(observed, set.get())) {
+      return true;
+    }
+    DesiredRevision next = DesiredRevision.of(observed.resource(), rack, set.get());
+    return !wasApplied(observed.resource(), rack.id(), next)
         && observed.pods().stream()
             .noneMatch(pod -> pod.ready() && next.restartReason(pod).isEmpty());
+  }
+
+  /** Returns whether the spec differs from the rack's StatefulSet at most in dynamic settings. */
+  static boolean restartsNoPod(ObservedCluster observed, Rack rack, ObservedObject set) {
+    DesiredRevision current = DesiredRevision.of(set);
+    DesiredRevision next = DesiredRevision.of(observed.resource(), rack, set);
+    return next.hasPodSpecOf(current)
+        && (next.configHash().equals(current.configHash()) || isDynamic(observed, rack));
   }
 
   private static boolean isDynamic(ObservedCluster observed, Rack rack) {
@@ -308,7 +317,8 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   }
 
   boolean hasPassed() {
-    return pod().filter(ObservedPod::ready).isPresent();
+    // Without room for the agent, the kubelet evicts the pod a moment after it has become ready.
+    return pod().filter(pod -> pod.ready() && pod.containers().hasRoomForAgent()).isPresent();
   }
 
   /** Returns why the pod cannot run in any size that the API server admits. */

@@ -43,6 +43,11 @@ record UntestedRepair(ObservedCluster observed, Rack rack, Manifest test) {
 
   /** Returns why the change need not wait for the preflight; empty if it must wait. */
   Optional<String> reason() {
+    // The change would replace a pod template that works by one that cannot start.
+    if (KeptTemplate.awaitsAgent(observed)
+        && observed.preflight().pods().stream().anyMatch(ObservedPod::lacksAgentImage)) {
+      return Optional.empty();
+    }
     List<ObservedPod> broken =
         observed.pods().stream()
             .filter(pod -> !pod.isServerReady() && !pod.terminating())
@@ -141,7 +146,7 @@ record UntestedRepair(ObservedCluster observed, Rack rack, Manifest test) {
                                     one,
                                     DefaultSecurityContext.of(observed, rack),
                                     Map.of(),
-                                    AgentImage.of(observed))
+                                    AgentImage.forNewTemplate(observed))
                                 .fullSize()));
   }
 

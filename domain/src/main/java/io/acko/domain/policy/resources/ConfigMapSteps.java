@@ -6,6 +6,7 @@ import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.MigrationHold;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.AgentImage;
+import io.acko.domain.manifest.OlderScripts;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.CopiedRack;
 import io.acko.domain.observation.ObservedCluster;
@@ -48,7 +49,7 @@ final class ConfigMapSteps {
 
     JsonObject backup =
         StatusBackup.annotations(context.observed(), context.operatorState().operation())
-            .overlaidBy(AgentImage.annotations(AgentImage.of(context.observed())));
+            .overlaidBy(AgentImage.annotations(context.observed()));
     JsonObject refillDue =
         PlannedRefills.isDue(context.observed(), context.operatorState())
             ? JsonObject.of(StartupFiles.REFILL_DUE, "true")
@@ -84,11 +85,11 @@ final class ConfigMapSteps {
               rack,
               existingPods,
               factors,
-              mark,
               backup.overlaidBy(SupersededStorage.annotations(context.observed(), rack)),
               startupFiles(context.observed(), rack.id(), mark)
                   .overlaidBy(copied.map(ConfigMapSteps::emptiedEntries).orElse(JsonObject.EMPTY))
                   .overlaidBy(new EarlierConfigurationFiles(context, rack).desired().data())
+                  .overlaidBy(OlderScripts.entries(context.observed(), rack.id()))
                   .overlaidBy(refillDue)
                   .overlaidBy(conflicts)
                   .overlaidBy(surplus.of(rack.id()))

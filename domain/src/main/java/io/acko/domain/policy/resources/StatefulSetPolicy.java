@@ -17,6 +17,7 @@ import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.PolicyResult;
 import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
+import io.acko.domain.policy.preflight.KeptTemplate;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.scaleup.ScaleUpCalculator;
 import io.acko.domain.state.storage.InheritedPvcs;
@@ -158,13 +159,15 @@ public final class StatefulSetPolicy implements ReconcilePolicy {
                 VolumeInitMarker.of(owner, rack, existing),
                 security,
                 StatefulSetManifest.claimTemplates(owner, rack, existing, security.profile()),
-                AgentImage.of(context.observed())));
+                AgentImage.forNewTemplate(context.observed()),
+                KeptTemplate.of(context.observed(), rack)));
   }
 
   private static JsonObject annotations(ReconcileContext context, Rack rack) {
     Optional<ObservedObject> set =
         context.topology().forRack(rack.id()).map(RackStatefulSet::object);
     return PodSpecHashAlias.annotations(context.resource(), rack, set)
+        .overlaidBy(AgentImage.annotations(context.observed()))
         .overlaidBy(HibernatedSpec.annotations(context.observed(), context.operatorState()));
   }
 }

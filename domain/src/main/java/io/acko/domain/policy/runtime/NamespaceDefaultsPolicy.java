@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Gives running servers each {@link NamespaceDefault} that they lack. The start script sets these
- * too, but a pod from the Go operator or from 0.1.0 has an older script or none.
+ * Gives running servers each {@link NamespaceDefault} that they lack. The agent sets these too, but
+ * a pod from the Go operator or from 0.1.0 has an older script or none.
  *
  * <ul>
  *   <li>A server acknowledges a write only once it has all its replicas. The pod's successor starts

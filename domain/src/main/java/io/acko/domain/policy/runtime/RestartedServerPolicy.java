@@ -19,10 +19,10 @@ import java.util.List;
 /**
  * Sends a restarted server the {@link AppliedSettings} of its pod, if it has started without them.
  *
- * <p>The start script normally gives a server these values. It cannot do so if the kubelet had not
- * updated the pod's files yet, and a pod of the Go operator has no start script. The operator
- * therefore compares the values once for each run of the container, and then records that run. A
- * value that is set by hand afterwards stays.
+ * <p>The agent normally gives a server these values. It cannot do so if the kubelet had not updated
+ * the pod's files yet, and a pod of the Go operator has no agent. The operator therefore compares
+ * the values once for each run of the container, and then records that run. A value that is set by
+ * hand afterwards stays.
  *
  * <p>The server had these values before its restart, so no safety check applies to them. The policy
  * also runs while the spec cannot be applied: one server with an outdated eviction threshold makes

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Builds the command that the volume init script reads from a pod annotation. */
+/** Builds the command that the volumes' init container reads from a pod annotation. */
 final class VolumeInitCommand {
   /**
    * Allows the server to start. It is never revoked, because the volumes may hold data afterwards.
@@ -33,8 +33,8 @@ final class VolumeInitCommand {
 
   /**
    * Returns {@link #START} if no volume is being erased. Otherwise returns {@code prepare THREADS
-   * VOLUME=METHOD...}. The suffix {@code ,unlessUsed} after a method makes the script keep that
-   * volume if it has been used.
+   * VOLUME=METHOD...}. The suffix {@code ,unlessUsed} after a method makes the pod keep that volume
+   * if it has been used.
    */
   private static String desired(List<VolumeInitStateMachine> volumes, int threads) {
     return volumes.stream().noneMatch(VolumeInitStateMachine::isInProgress)

@@ -94,7 +94,7 @@ record VolumeInitStateMachine(
   }
 
   /**
-   * Returns whether the pod's init script must skip the erasing if it finds that the volume was
+   * Returns whether the pod's init container must skip the erasing if it finds that the volume was
    * used. This never applies to a wipe, because the user has approved erasing that data.
    */
   boolean keepsUsedVolume() {

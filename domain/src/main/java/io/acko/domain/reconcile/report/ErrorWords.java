@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * </pre>
  *
  * <p>The line number is not used. It refers to the file in the pod, to which the operator and the
- * start script have added lines.
+ * supervisor have added lines.
  */
 record ErrorWords(String text) {
   /** The log context, the place in the server's source, the line number and the exit code. */

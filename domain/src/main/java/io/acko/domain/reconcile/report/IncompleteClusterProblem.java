@@ -131,7 +131,7 @@ record IncompleteClusterProblem(Problem problem, List<String> awaited) {
   }
 
   /**
-   * Returns the pods that wait for the required members, in their init container or start script.
+   * Returns the pods that wait for the required members, in an init container or before a start.
    */
   private static List<String> heldBack(ObservedCluster observed, RequiredMembers required) {
     return observed.pods().stream()

@@ -56,9 +56,11 @@ final class PodProblems {
   }
 
   private static String returning(ObservedCluster observed, String pod) {
-    return observed.pod(pod).filter(one -> SurplusRecords.mayAwaitCopies(observed, one)).isPresent()
-        ? "it " + SurplusRecords.WAITING
-        : "its server runs again, and is loading its data or rejoining";
+    return observed
+        .pod(pod)
+        .flatMap(one -> SurplusRecords.waitOf(observed, one))
+        .map("it "::concat)
+        .orElse("its server runs again, and is loading its data or rejoining");
   }
 
   private static Optional<Problem> missing(StatusInput input, String pod, Member member) {

@@ -119,6 +119,11 @@ public record DesiredRevision(
     return !isTemplateOf(pod) && differInVersion(pod.revision().image(), desired);
   }
 
+  /** Returns whether the tags of this image and of the other one name different server versions. */
+  public boolean hasOtherVersionThan(String other) {
+    return differInVersion(image, other);
+  }
+
   private static boolean differInVersion(String image, String other) {
     if (image.equals(other)) {
       return false;

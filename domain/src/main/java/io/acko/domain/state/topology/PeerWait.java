@@ -6,6 +6,8 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.observation.WaitingServers;
+import io.acko.domain.pod.AgentState;
+import io.acko.domain.pod.AgentWait;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
@@ -14,7 +16,7 @@ import java.util.Optional;
 
 /**
  * Describes the wait of a starting server for its peers, in a cluster where it could serve alone.
- * The pod's scripts do the waiting; see {@link StartupFiles#looksForPeers}.
+ * The pod does the waiting; see {@link StartupFiles#looksForPeers}.
  */
 final class PeerWait {
   /** What the pod needs before it starts its server. */
@@ -35,8 +37,8 @@ final class PeerWait {
   }
 
   /**
-   * Reports a pod whose server is overdue. The pod does not tell what it waits for, so a pod that
-   * may be preparing volumes or loading records is left out.
+   * Reports a pod whose server is overdue. If no agent tells what the pod waits for, a pod that may
+   * be preparing volumes or loading records is left out.
    */
   static Optional<Problem> problem(ObservedCluster observed, ObservedPod pod, Instant now) {
     boolean isOverdue =
@@ -45,6 +47,19 @@ final class PeerWait {
             .or(pod::creationTime)
             .filter(since -> now.isAfter(since.plus(PendingPods.NORMAL_WAIT)))
             .isPresent();
+    Optional<AgentState> agent = observed.agent(pod.name());
+    if (isOverdue && agent.isPresent()) {
+      return agent
+          .get()
+          .awaited(AgentWait.Kind.PEERS)
+          .map(
+              wait ->
+                  new Problem(
+                      Reason.POD_PENDING,
+                      pod.name(),
+                      pod.name() + ": the pod " + wait.text(),
+                      Advice.of("check DNS and the network policies")));
+    }
     if (!isOverdue || !hasNothingElseToDo(observed, pod) || !applies(observed, pod)) {
       return Optional.empty();
     }

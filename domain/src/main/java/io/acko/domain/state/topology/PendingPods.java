@@ -19,6 +19,8 @@ import io.acko.domain.observation.StartFailures;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.observation.UnwatchedResourceQuery;
 import io.acko.domain.observation.WaitingServers;
+import io.acko.domain.pod.AgentState;
+import io.acko.domain.pod.AgentWait;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
@@ -435,6 +437,10 @@ public final class PendingPods {
           .map(pvc -> "waits for PVC " + pvc.ref().name())
           .orElse("is not scheduled");
     }
+    Optional<AgentWait> wait = observed.agent(pod.name()).flatMap(AgentState::awaited);
+    if (wait.isPresent() && !pod.isServerReady()) {
+      return wait.get().text();
+    }
     return switch (pod.server()) {
       case ABSENT ->
           pod.awaitsAddresses()
@@ -455,10 +461,10 @@ public final class PendingPods {
     if (WaitingServers.isWaiting(observed, pod.name())) {
       return "does not respond, as a server of 8.2 or later does until it has joined a cluster";
     }
-    return SurplusRecords.mayAwaitCopies(observed, pod)
-        ? SurplusRecords.WAITING
-        : "is starting its server or loading data"
-            + (observed.node(pod.name()).known().isEmpty() ? waitForMembers(pod) : "");
+    return SurplusRecords.waitOf(observed, pod)
+        .orElse(
+            "is starting its server or loading data"
+                + (observed.node(pod.name()).known().isEmpty() ? waitForMembers(pod) : ""));
   }
 
   /**
@@ -644,6 +650,9 @@ public final class PendingPods {
    * first reach one or more of them.
    */
   private String waitForMembers(ObservedPod pod) {
+    if (observed.agent(pod.name()).isPresent()) {
+      return ""; // The agent would report such a wait.
+    }
     if (!mustReachMember(pod)) {
       return PeerWait.applies(observed, pod) ? ", and " + PeerWait.CONDITION : "";
     }

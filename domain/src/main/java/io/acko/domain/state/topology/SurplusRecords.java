@@ -8,11 +8,13 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.observation.WaitingServers;
+import io.acko.domain.pod.AgentWait;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What the operator can see of the pods' decisions about surplus records. A pod's records are
@@ -20,14 +22,14 @@ import java.util.List;
  */
 public final class SurplusRecords {
   /**
-   * The start script gives a namespace without stored records this setting with the value 1,
-   * because a pod has no other way to tell the operator. The setting does nothing on empty storage
-   * (server 8.1.2).
+   * A pod gives a namespace without stored records this setting with the value 1. That tells the
+   * operator about exactly this server process, whatever port is blocked. The setting does nothing
+   * on empty storage (server 8.1.2).
    */
   public static final String MARKER = "defrag-startup-minimum";
 
   /** Describes a pod for which {@link #mayAwaitCopies} is true. */
-  public static final String WAITING =
+  private static final String MAY_BE_WAITING =
       "is loading its data, or waits until the other servers have copied its records so that it can start empty";
 
   private SurplusRecords() {}
@@ -65,11 +67,19 @@ public final class SurplusRecords {
         .anyMatch(engine -> engine.number(MARKER, 0).equals(BigInteger.ONE));
   }
 
+  /** Describes the pod's wait for the other servers to copy its records, if it may be waiting. */
+  public static Optional<String> waitOf(ObservedCluster observed, ObservedPod pod) {
+    return observed
+        .agent(pod.name())
+        .map(agent -> agent.awaited(AgentWait.Kind.COPIES).map(AgentWait::text))
+        .orElseGet(() -> Optional.of(MAY_BE_WAITING).filter(_ -> mayAwaitCopies(observed, pod)));
+  }
+
   /**
    * Returns whether the pod probably waits for the other servers to copy its records. From outside,
    * that looks like a server that is still loading its files.
    */
-  public static boolean mayAwaitCopies(ObservedCluster observed, ObservedPod pod) {
+  private static boolean mayAwaitCopies(ObservedCluster observed, ObservedPod pod) {
     List<AerospikeNodeInfo> others =
         observed.pods().stream()
             .flatMap(one -> observed.node(one.name()).known().stream())

@@ -3,11 +3,13 @@ package io.acko.domain.pod.surplus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.observation.RestartWitness;
+import io.acko.domain.pod.AgentState;
 import io.acko.domain.pod.Responses;
 import io.acko.domain.pod.witness.MemberReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +36,8 @@ class SurplusProofTest {
   private String round(String... changesByMember) {
     for (String changes : changesByMember) {
       Optional<MemberReport> report = Responses.report(Responses.RECOVERED + ";" + changes);
-      switch (proof.after(new SurplusProof.Answer(report, WITNESSED, WITNESSED), now)) {
+      switch (proof.after(
+          new SurplusProof.Answer(report, WITNESSED, WITNESSED, Optional.empty()), now)) {
         case SurplusProof.Proven _ -> {
           return "proven";
         }
@@ -49,6 +52,20 @@ class SurplusProofTest {
       }
     }
     throw new AssertionError("the round has not ended");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NOT_STARTED, true", "STARTING, true", "STARTED, false"})
+  void agentOfASilentMemberShowsARestart(AgentState.Server server, boolean isEvidence) {
+    AgentState agent = new AgentState("a", server, Optional.empty(), new TreeMap<>());
+
+    SurplusProof.Outcome outcome =
+        proof.after(
+            new SurplusProof.Answer(Optional.empty(), WITNESSED, WITNESSED, Optional.of(agent)),
+            now);
+
+    assertThat(outcome.equals(new SurplusProof.Failed("a has restarted"))).isEqualTo(isEvidence);
+    assertThat(outcome instanceof SurplusProof.NextMember).isEqualTo(!isEvidence);
   }
 
   @Test

@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class AgentImageTrialTest {
   private static final String IMAGE = "registry.example/acko:new";
@@ -76,27 +75,36 @@ class AgentImageTrialTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"511Mi, false", "512Mi, true"})
-  void podsNeedRoomForTheCopy(String limit, boolean isTested) {
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # server's limit | sidecar's limit | installer's limit | its request
+                           |                 |                   |
+          100Mi            |                 | 612Mi             | 100Mi
+                           | 100Mi           | 612Mi             | 0
+          1Gi              | 1M              | 1537Mi            | 1Gi
+          """)
+  void copyTakesNothingFromALimitForEphemeralStorage(
+      String server, String sidecar, String limit, String request) {
     PreflightFixture limited =
         new PreflightFixture(
-            "{podSpec: {aerospikeContainer: {resources: {limits: {\"ephemeral-storage\": \""
-                + limit
-                + "\"}}}}}");
-    ObservedCluster observed = limited.cluster.observed().withOperatorImage(Optional.of(IMAGE));
-    assertThat(AgentImageTrial.of(observed).isPresent()).isEqualTo(isTested);
+            "{podSpec: {aerospikeContainer: {%s}, sidecars: [{name: a, image: a, %s}]}}"
+                .formatted(storageLimit(server), storageLimit(sidecar)));
+
+    JsonObject spec =
+        AgentImage.testPods(limited.cluster.observed(), IMAGE).getFirst().body().map("spec");
+
+    JsonObject resources = spec.list("initContainers").maps().getFirst().map("resources");
+    assertThat(resources.text("limits", "ephemeral-storage")).isEqualTo(Optional.ofNullable(limit));
+    assertThat(resources.text("requests", "ephemeral-storage"))
+        .isEqualTo(Optional.ofNullable(request));
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "{podSpec: {sidecars: [{name: a, image: a, resources: {limits: {\"ephemeral-storage\": \"100Mi\"}}}]}}",
-        "{podSpec: {aerospikeContainer: {resources: {limits: {\"ephemeral-storage\": \"1Gi\"}}}}, storage: {volumes: [{name: a, source: {emptyDir: {}}, aerospike: {path: \"/a\"}}]}}"
-      })
-  void limitOfASidecarOrForAnEmptyDirLeavesNoRoom(String spec) {
-    ObservedCluster observed = new PreflightFixture(spec).cluster.observed();
-
-    assertThat(AgentImageTrial.of(observed.withOperatorImage(Optional.of(IMAGE)))).isEmpty();
+  private static String storageLimit(String limit) {
+    return limit == null
+        ? "resources: {}"
+        : "resources: {limits: {\"ephemeral-storage\": \"" + limit + "\"}}";
   }
 
   @Test

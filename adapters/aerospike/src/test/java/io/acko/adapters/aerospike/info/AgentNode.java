@@ -2,23 +2,16 @@ package io.acko.adapters.aerospike.info;
 
 import static io.acko.domain.pod.migration.MigrationSetting.LIMIT;
 import static io.acko.domain.pod.migration.MigrationSetting.THREADS;
-import static org.awaitility.Awaitility.await;
 
 import io.acko.domain.pod.migration.MigrationSetting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
-/** A server whose cluster and clock a test sets, for both the agent's script and its use case. */
+/** A server whose cluster and clock a test sets. */
 final class AgentNode {
-  /** Enough for the script to end its current step and take another one. */
-  private static final int READS_TO_SETTLE = 10;
-
-  private final AtomicInteger reads = new AtomicInteger();
   private final Map<String, Integer> config = new TreeMap<>();
   private Statistics statistics = new Statistics(3, "A", false, Duration.ofHours(1));
   private int writeQueue;
@@ -93,16 +86,6 @@ final class AgentNode {
     return get(LIMIT) + "/" + get(THREADS) + "/" + sleep;
   }
 
-  /** Returns once the script has acted on the present state. */
-  void awaitScript() {
-    int enough = reads.get() + READS_TO_SETTLE;
-    awaitThat(() -> reads.get() >= enough);
-  }
-
-  static void awaitThat(Callable<Boolean> condition) {
-    await().pollInterval(Duration.ofMillis(5)).atMost(Duration.ofSeconds(30)).until(condition);
-  }
-
   synchronized String respond(String command) {
     if (fails()) {
       return "ERROR::timeout";
@@ -127,9 +110,6 @@ final class AgentNode {
   }
 
   private String getConfig(String context) {
-    if (context.equals("service")) {
-      reads.incrementAndGet();
-    }
     return config.entrySet().stream()
         .filter(entry -> entry.getKey().startsWith(context + ";"))
         .map(entry -> entry.getKey().substring(context.length() + 1) + "=" + entry.getValue())

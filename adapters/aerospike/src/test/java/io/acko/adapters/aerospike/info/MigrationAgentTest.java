@@ -12,7 +12,6 @@ import io.acko.application.pod.migration.RequestHolds;
 import io.acko.domain.aerospike.info.HostAndPort;
 import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.api.PersistedKey;
-import io.acko.domain.manifest.MigrationAgent;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.pod.PodIdentity;
@@ -30,9 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +39,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs one table of cases on the script of the migration agent and on its use cases. */
+/** Runs one table of cases on the use cases that hold and speed up migrations. */
 class MigrationAgentTest {
   private static final String STATE_FILE = "/etc/aerospike/demo-0-0.migrations";
   private static final Map<String, String> SETTINGS = Map.of("own", "7/3/50", "held", "0/0/50");
@@ -54,11 +51,6 @@ class MigrationAgentTest {
           MigrationRequest.FASTER,
           "FASTEST",
           MigrationRequest.FASTEST);
-
-  @Test
-  void containsNothingThatTheKubeletExpands() {
-    assertThat(MigrationAgent.SCRIPT).doesNotContain("$$").doesNotContainPattern("\\$\\(\\w+\\)");
-  }
 
   /** The agent runs beside {@code node}, and the hook beside {@code leaving}. */
   abstract static class Contract {
@@ -473,126 +465,6 @@ class MigrationAgentTest {
     void awaitThat(Callable<Boolean> condition) throws Exception {
       letAgentAct();
       assertThat(condition.call()).isTrue();
-    }
-  }
-
-  /** Also has the cases that only concern a shell. */
-  @Nested
-  @Tag("full")
-  class InBash extends Contract {
-    private final WireServers servers = new WireServers();
-    private final Path folder;
-    private final AerospikeEndpoint nodeAddress;
-    private final AerospikeEndpoint leavingAddress;
-    private final AgentScripts scripts;
-
-    InBash(@TempDir Path folder) throws IOException {
-      this.folder = folder;
-      nodeAddress = servers.startOther("demo-0-0", this::respond);
-      leavingAddress = servers.startOther("demo-0-1", leaving::respond);
-      scripts = new AgentScripts(folder, List.of(nodeAddress, leavingAddress));
-    }
-
-    @BeforeEach
-    void startAgent() throws IOException {
-      annotate("unlimited");
-      scripts.startAgent(nodeAddress);
-      letAgentAct();
-    }
-
-    @AfterEach
-    void stop() {
-      scripts.close();
-      servers.close();
-    }
-
-    @Override
-    void annotate(String text) throws IOException {
-      scripts.annotate(text);
-    }
-
-    @Override
-    void setInConfigMap(String text) throws IOException {
-      scripts.setInConfigMap(text);
-    }
-
-    @Override
-    void runHook() throws Exception {
-      scripts.leave(leavingAddress);
-    }
-
-    @Override
-    void kill() throws IOException {
-      scripts.close();
-      if (hasAgent) {
-        scripts.startAgent(nodeAddress);
-      }
-    }
-
-    @Override
-    void letAgentAct() {
-      node.awaitScript();
-    }
-
-    @Override
-    void awaitThat(Callable<Boolean> condition) {
-      AgentNode.awaitThat(condition);
-    }
-
-    @Override
-    void removeAnnotationFile() throws IOException {
-      Files.delete(folder.resolve("seconds"));
-    }
-
-    @Override
-    String readStateFile() throws IOException {
-      return Files.readString(folder.resolve("demo-0-0.migrations"));
-    }
-
-    @Override
-    void writeStateFile(String text) throws IOException {
-      Files.writeString(folder.resolve("demo-0-0.migrations"), text);
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-        strings = {
-          MigrationRequest.INCOMING,
-          MigrationRequest.THREADS,
-          "cluster_size",
-          "uptime",
-          "migrate_partitions_remaining"
-        })
-    void runsNoCommandFromAResponseAndReconnects(String field) throws Exception {
-      run("hold 3");
-
-      forgery =
-          response ->
-              response.replaceAll(
-                  field + "=[0-9]+", Matcher.quoteReplacement(field + "=" + plantedCommand()));
-      letAgentAct();
-      if (MigrationRequest.PARAMETERS.contains(field)) {
-        runHook();
-      }
-      forgery = UnaryOperator.identity();
-
-      assertThat(folder.resolve("ran")).doesNotExist();
-      run("is held; after 120; is own");
-    }
-
-    @Test
-    void runsNoCommandFromItsStateFile() throws Exception {
-      Files.writeString(
-          folder.resolve("demo-0-0.migrations"),
-          "away 7 %1$s 0 3 0\n%1$s 1 1\n".formatted(plantedCommand()));
-
-      run("kill");
-
-      assertThat(folder.resolve("ran")).doesNotExist();
-    }
-
-    private String plantedCommand() {
-      return "a[$(>" + folder.resolve("ran") + ")]";
     }
   }
 }

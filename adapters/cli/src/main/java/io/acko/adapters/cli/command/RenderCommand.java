@@ -10,6 +10,7 @@ import io.acko.adapters.ui.file.ValidationResult;
 import io.acko.adapters.ui.text.TextWriter;
 import io.acko.application.plan.RenderedManifests;
 import io.acko.domain.api.PersistedKey;
+import io.acko.domain.backup.job.BackupJob;
 import io.acko.domain.breaker.CircuitBreakerConfig;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.plan.Manifest;
@@ -74,7 +75,8 @@ public final class RenderCommand extends CliCommand {
             desired,
             cluster.validator()::template,
             Optional.ofNullable(env.environment().get("ACKO_JOB_IMAGE"))
-                .filter(image -> !image.isEmpty()),
+                .filter(image -> !image.isEmpty())
+                .orElse(BackupJob.localImage(env.version())),
             env.time().now());
     Optional<Failure> rejection = rendered.rejection();
     if (rejection.isPresent()) {

@@ -3,8 +3,8 @@ package io.acko.adapters.crd.mapping;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.Timestamps;
 import io.acko.domain.manifest.AgentRuntime;
+import io.acko.domain.manifest.OlderScripts;
 import io.acko.domain.manifest.ServerProbes;
-import io.acko.domain.manifest.SurplusScript;
 import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.Ipv4;
@@ -154,12 +154,13 @@ public final class PodMapping {
         container.nonEmptyText("containerID"),
         AppliedSettings.of(this::annotation, copiedConfigHash()),
         reportedMissingData,
-        AgentRuntime.isIn(spec) || named(server, "env", SurplusScript.VARIABLE).isPresent(),
+        AgentRuntime.isIn(spec) || named(server, "env", OlderScripts.SURPLUS_VARIABLE).isPresent(),
         ServerProbes.sparesWaitingServer(server),
-        AgentRuntime.fitsIn(
-            Stream.of("initContainers", "containers")
-                .flatMap(spec::objects)
-                .map(one -> one.map("resources"))),
+        !AgentRuntime.isIn(spec)
+            || AgentRuntime.fitsIn(
+                Stream.of("initContainers", "containers")
+                    .flatMap(spec::objects)
+                    .map(one -> one.map("resources"))),
         Math.max(0, container.integer("restartCount").orElse(0) - (reportedMissingData ? 1 : 0)));
   }
 

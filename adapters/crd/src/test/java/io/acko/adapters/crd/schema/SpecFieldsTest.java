@@ -7,6 +7,7 @@ import io.acko.domain.Doc;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
+import io.acko.domain.manifest.AgentImage;
 import io.acko.domain.manifest.DefaultSecurityContext;
 import io.acko.domain.manifest.PodTemplate;
 import io.acko.domain.spec.ClusterKey;
@@ -177,7 +178,7 @@ class SpecFieldsTest {
                 rack,
                 Optional.empty(),
                 new DefaultSecurityContext(PodProfile.NON_ROOT, /* openShift= */ false),
-                Optional.empty())
+                AgentImage.UNKNOWN)
             .build();
     JsonObject metadata = template.map("metadata");
     JsonObject annotations =

@@ -1,7 +1,7 @@
 package io.acko.adapters.pod.agent;
 
 import io.acko.application.pod.PodPorts;
-import io.acko.domain.manifest.MigrationAgent;
+import io.acko.domain.manifest.AgentRuntime;
 import io.acko.domain.pod.AgentCommand;
 import io.acko.domain.pod.PodIdentity;
 import io.acko.domain.pod.PodVariables;
@@ -43,8 +43,9 @@ final class Agent {
         portsOf.apply(
             new PodIdentity(
                 variables.getOrDefault(POD_NAME, ""),
-                port(variables, MigrationAgent.PORT_VARIABLE).orElse(NO_PORT),
-                port(variables, PodVariables.ADMIN_PORT)));
+                port(variables, AgentRuntime.PORT_VARIABLE).orElse(NO_PORT),
+                port(variables, PodVariables.ADMIN_PORT),
+                port(variables, PodVariables.AGENT_PORT)));
   }
 
   private static Optional<Integer> port(Map<String, String> variables, String name) {
@@ -62,6 +63,9 @@ final class Agent {
               + Stream.of(AgentCommand.values()).map(AgentCommand::word).toList());
     }
     List<String> arguments = words.subList(1, words.size());
+    if (command.get().reportsState()) {
+      StatePort.open(ports, /* hasServer= */ command.get() == AgentCommand.WATCH);
+    }
     return switch (command.get()) {
       case WRITE_CONF -> InitContainers.writeConf(ports, variables);
       case PREPARE_VOLUMES -> InitContainers.prepareVolumes(ports, variables);
@@ -87,7 +91,7 @@ final class Agent {
   private int withServer(ServerCommand command) throws InterruptedException {
     return ports.pod().name().isEmpty() || ports.pod().servicePort() == NO_PORT
         ? refuse(
-            "the variables " + POD_NAME + " and " + MigrationAgent.PORT_VARIABLE + " must be set")
+            "the variables " + POD_NAME + " and " + AgentRuntime.PORT_VARIABLE + " must be set")
         : command.run();
   }
 

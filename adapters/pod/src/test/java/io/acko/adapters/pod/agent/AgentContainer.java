@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.adapters.pod.RealPod;
 import io.acko.domain.manifest.AgentLauncher;
-import io.acko.domain.manifest.MigrationAgent;
+import io.acko.domain.manifest.AgentRuntime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ final class AgentContainer implements AutoCloseable {
     Map<String, String> variables = process.environment();
     variables.put(MovedAgent.ROOT, pod.path("/").toString());
     variables.put("POD_NAME", pod.ports().pod().name());
-    variables.put(MigrationAgent.PORT_VARIABLE, String.valueOf(pod.ports().pod().servicePort()));
+    variables.put(AgentRuntime.PORT_VARIABLE, String.valueOf(pod.ports().pod().servicePort()));
     // No JVM starts that reads one of these.
     for (String name : List.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS", "JDK_JAVA_OPTIONS")) {
       variables.put(name, "-XX:+NoSuchOption");

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the supervisor in bash, with the agent's JVM and stand-ins for the server and its port. */
 @Tag("full")
 @EnabledOnOs(OS.LINUX)
-@Timeout(60)
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SupervisorTest {
   /** Prints its minimum, and runs until its SIGTERM. */
   private static final String SERVER =
@@ -224,10 +224,65 @@ class SupervisorTest {
     }
   }
 
+  @Test
+  void failureAfterAnEarlierStartIsNoFailureToStart() throws Exception {
+    try (AgentContainer container = start("echo 'INFO (as): service ready'")) {
+      assertThat(container.exitCode()).isZero();
+    }
+    String abort =
+        "echo 'WARNING (socket): cannot bind'; echo 'CRITICAL (service): no socket'; exit 134";
+    try (AgentContainer container = start(abort)) {
+      assertThat(container.exitCode()).isEqualTo(134);
+      assertThat(pod.read(PodPaths.TERMINATION_LOG))
+          .isEqualTo("WARNING (socket): cannot bind\nCRITICAL (service): no socket\n");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "echo flock: No locks available >&2; return 71", // util-linux
+        "echo flock: No locks available >&2; return 1", // BusyBox
+        "return 124" // timed out
+      })
+  void serverStartsIfLocksDoNotWork(String flock) throws Exception {
+    String failing = "timeout() { if [[ $2 == flock ]]; then %s; fi; command timeout \"$@\"; }\n";
+    try (AgentContainer container = start(failing.formatted(flock), "exit 5")) {
+      assertThat(container.exitCode()).isEqualTo(5);
+      assertThat(container.log()).contains("continuing without a lock");
+    }
+  }
+
+  @Test
+  void raisesTheSoftLimitOfOpenFiles() throws Exception {
+    try (AgentContainer container = start("ulimit -Sn 256\n", "(($(ulimit -Sn) > 256))")) {
+      assertThat(container.exitCode()).isZero();
+    }
+  }
+
+  /** A signal that arrived in this moment once left the server running without its supervisor. */
+  @Test
+  void sigtermBeforeThePidIsKnownStillStopsTheServer() throws Exception {
+    Path started = directory.resolve("server-started");
+    String signal =
+        "trap '[[ $BASH_COMMAND != server=?! ]] || { until [ -e %s ]; do sleep 0.01; done; stop; }' DEBUG\n";
+    String server = SERVER.replace("while", "true > " + started + "; while");
+    try (AgentContainer container = start(signal.formatted(started), server)) {
+      assertThat(container.exitCode()).isZero();
+      assertThat(container.log()).contains("server stops");
+    }
+  }
+
   private AgentContainer start(String server) throws IOException {
+    return start("", server);
+  }
+
+  /** The preamble runs in the supervisor's shell. */
+  private AgentContainer start(String preamble, String server) throws IOException {
     String script =
-        SupervisorScript.text(AgentContainer.launcher(pod))
-            .replaceAll("/(etc/aerospike|dev/termination-log)", directory + "$0");
+        preamble
+            + SupervisorScript.text(AgentContainer.launcher(pod))
+                .replaceAll("/(etc/aerospike|dev/termination-log)", directory + "$0");
     String movedServer = server.replace("\"$2\"", "\"" + directory + "$2\"");
     return new AgentContainer(
         pod,

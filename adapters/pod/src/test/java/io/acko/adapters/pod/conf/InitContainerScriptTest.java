@@ -1,6 +1,6 @@
 package io.acko.adapters.pod.conf;
 
-import io.acko.domain.manifest.InitScripts;
+import io.acko.domain.manifest.InitContainerScript;
 import io.acko.domain.pod.InitResult;
 import java.io.IOException;
 import java.util.Map;
@@ -12,7 +12,7 @@ class InitContainerScriptTest extends PrepareConfCases {
   Ended run(Map<String, String> environment, Optional<Change> duringPause)
       throws IOException, InterruptedException {
     String script =
-        InitScripts.CONF
+        InitContainerScript.TEXT
             .replaceAll("/(configmap/|advertised/|etc/|dev/termination-log)", directory + "$0")
             .replace("/proc/sys/kernel/random/", directory + "/")
             .replace("operator_timeout=20", "operator_timeout=0")

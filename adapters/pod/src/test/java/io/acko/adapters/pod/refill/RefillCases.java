@@ -3,11 +3,12 @@ package io.acko.adapters.pod.refill;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.aerospike.conffile.ConfParser;
 import io.acko.domain.manifest.DataFiles;
-import io.acko.domain.manifest.InitScripts;
 import io.acko.domain.manifest.LockHolder;
 import io.acko.domain.manifest.ScriptedNode;
 import io.acko.domain.observation.StartupFiles;
+import io.acko.domain.pod.refill.RefillStorage;
 import io.acko.domain.pod.refill.RefillWait;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -54,7 +55,9 @@ abstract class RefillCases {
       """;
 
   /** The arguments of the container. The paths are relative to {@link #directory}. */
-  static final List<String> PLACES = InitScripts.refillArguments(CONF, List.of("test", "other"));
+  static final List<String> PLACES =
+      RefillStorage.in(ConfParser.parse(CONF).known().orElseThrow(), List.of("test", "other"))
+          .places();
 
   private static final int DEVICE_SIZE = 12 * 1024 * 1024;
 

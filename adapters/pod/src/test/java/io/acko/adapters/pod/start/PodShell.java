@@ -1,7 +1,7 @@
 package io.acko.adapters.pod.start;
 
 import io.acko.adapters.pod.RealPod;
-import io.acko.domain.manifest.StartScripts;
+import io.acko.domain.manifest.InitContainerScript;
 import io.acko.domain.pod.PodPaths;
 import java.io.IOException;
 import java.util.List;
@@ -21,7 +21,7 @@ record PodShell(RealPod pod) {
   void installInitScript() throws IOException {
     pod.write(
         PodPaths.inConfigMap("aerospike-init.sh"),
-        moved(StartScripts.INIT).replace("sleep 2", "exit " + WOULD_WAIT));
+        moved(InitContainerScript.TEXT).replace("sleep 2", "exit " + WOULD_WAIT));
   }
 
   /** Returns a process whose output includes its errors. The first argument is {@code $0}. */

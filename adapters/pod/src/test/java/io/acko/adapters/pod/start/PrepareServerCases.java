@@ -223,7 +223,7 @@ abstract class PrepareServerCases {
     assertThat(run(5).code()).as("with a value in the spec").isEqualTo(5);
   }
 
-  /** {@code StartScriptCasesTest} in the simulation has the cases for each kind of storage. */
+  /** {@code ServerStartCasesTest} in the simulation has the cases for each kind of storage. */
   @Test
   void memberWithoutItsDataFileReportsThatAndStartsOnlyAfterTheOthers() throws Exception {
     Path data = loseDataFile();

@@ -60,7 +60,7 @@ class PrepareServerTest extends PrepareServerCases {
             && ports.files().write(PersistedKey.EMPTIED_NAMESPACES.key(), emptied + "\n"));
   }
 
-  /** The script takes the locks itself; {@code ServerStartScriptTest} has its cases. */
+  /** The supervisor takes the locks itself; {@code SupervisorTest} has its cases. */
   @Test
   void ordersTheLocksOfDataFilesAndShadowFiles() throws IOException {
     pod.write(PodPaths.OWN_CONF, "file /log {\ndevice /raw\nfile /a /b\nfile /a\n");

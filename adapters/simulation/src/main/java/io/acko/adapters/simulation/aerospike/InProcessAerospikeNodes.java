@@ -14,12 +14,15 @@ import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.NodeInfoQuery;
+import io.acko.domain.pod.AgentState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** Implements the Aerospike ports in memory, using the production parsers for info responses. */
 public final class InProcessAerospikeNodes implements AerospikeInfoReader, AerospikeCommander {
@@ -32,9 +35,22 @@ public final class InProcessAerospikeNodes implements AerospikeInfoReader, Aeros
   }
 
   private final Connector line;
+  private final Function<AerospikeEndpoint, Reading<String>> agentResponse;
 
+  /** Creates the adapter for servers without pods, and so without agents. */
   public InProcessAerospikeNodes(Connector line) {
+    this(line, _ -> new Reading.Unknown<>(AerospikeEndpoint.CONNECTION_REFUSED));
+  }
+
+  InProcessAerospikeNodes(Connector line, Function<AerospikeEndpoint, Reading<String>> agents) {
     this.line = line;
+    this.agentResponse = agents;
+  }
+
+  @Override
+  public Map<String, AgentState> readAgents(List<AerospikeEndpoint> agents, Duration within) {
+    return AgentState.parseAll(
+        agents.stream().collect(Collectors.toMap(AerospikeEndpoint::pod, agentResponse)));
   }
 
   @Override

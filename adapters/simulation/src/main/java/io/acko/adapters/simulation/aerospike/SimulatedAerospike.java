@@ -49,7 +49,8 @@ public final class SimulatedAerospike implements StoreChange.Listener {
   private final MigrationAgents migrations;
   private final ServerContainers containers;
 
-  private final InProcessAerospikeNodes nodes = new InProcessAerospikeNodes(this::reach);
+  private final InProcessAerospikeNodes nodes =
+      new InProcessAerospikeNodes(this::reach, this::askAgent);
 
   private Function<StoredObject, Duration> queue = _ -> Duration.ZERO;
   private long delayedQueries;
@@ -71,7 +72,7 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     store.listen(this);
   }
 
-  /** Lets the kubelet run the init containers, and notice a start script that gives up. */
+  /** Lets the kubelet run the init containers, and notice a container that gives up. */
   public void runIn(SimulatedKubernetes kubernetes) {
     kubernetes.setInitProcesses(new SimulatedInitContainers(store, mesh, servers, agents));
     containers.reportEndsTo(kubernetes::failStart);
@@ -269,6 +270,30 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     return asked == null || servers.isSilent(asked.server()) || waits.compareTo(within) > 0
         ? new Reading.Unknown<>(AerospikeEndpoint.timeout(within))
         : new Reading.Known<>(command -> asked.handler().answerLate(command, now(), waits));
+  }
+
+  private Reading<String> askAgent(AerospikeEndpoint agent) {
+    mesh.advance(now());
+    return podAt(agent)
+        .filter(pod -> !queue.apply(pod).equals(FOR_EVER))
+        .flatMap(pod -> agents.states().response(pod, agent.port()))
+        .<Reading<String>>map(Reading.Known::new)
+        .orElse(new Reading.Unknown<>("no response"));
+  }
+
+  /** Returns how long a query to these agents takes, at most {@code within}. */
+  public Duration agentQueryDuration(List<AerospikeEndpoint> endpoints, Duration within) {
+    return endpoints.stream()
+            .flatMap(one -> podAt(one).stream())
+            .anyMatch(agents.states()::isSilent)
+        ? within
+        : Duration.ZERO;
+  }
+
+  private Optional<StoredObject> podAt(AerospikeEndpoint endpoint) {
+    return store.list(Kinds.POD).stream()
+        .filter(pod -> pod.pod().address().equals(endpoint.host()))
+        .findFirst();
   }
 
   /** Returns the pod at an address if its server is listening. */

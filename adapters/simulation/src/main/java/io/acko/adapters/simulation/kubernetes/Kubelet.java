@@ -87,7 +87,7 @@ final class Kubelet implements StoreChange.Listener {
     initProcesses = processes;
   }
 
-  /** Ends the run of a container whose start script has given up before it started the server. */
+  /** Ends the run of a container whose agent has given up before it started the server. */
   void failStart(StoredObject seen, ContainerExit end) {
     living(seen)
         .filter(pod -> pod.pod().running() && pod.pod().address().equals(seen.pod().address()))

@@ -104,7 +104,7 @@ public final class SimulatedKubernetes {
     kubelet.setInitProcesses(processes);
   }
 
-  /** Ends this run of the pod's server container, because its start script has failed. */
+  /** Ends this run of the pod's server container, because its agent has failed. */
   public void failStart(StoredObject pod, ContainerExit end) {
     kubelet.failStart(pod, end);
   }

@@ -170,9 +170,13 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   }
 
   private Duration queued(IoRequest call) {
-    return call instanceof IoRequest.ReadNodes(var nodes, var within)
-        ? operator.aerospike().queryDuration(nodes, within)
-        : Duration.ZERO;
+    return switch (call) {
+      case IoRequest.ReadNodes(var nodes, var within) ->
+          operator.aerospike().queryDuration(nodes, within);
+      case IoRequest.ReadAgents(var agents, var within) ->
+          operator.aerospike().agentQueryDuration(agents, within);
+      default -> Duration.ZERO;
+    };
   }
 
   private void deliver(ClusterKey key, SuspendedReconcile reconcileRun, IoResponse response) {
@@ -239,7 +243,11 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
           IoRequest.UpdateStatus _,
           IoRequest.RecordEvent _ ->
           true;
-      case IoRequest.Observe _, IoRequest.ReadNodes _, IoRequest.ReadConfig _ -> false;
+      case IoRequest.Observe _,
+          IoRequest.ReadNodes _,
+          IoRequest.ReadAgents _,
+          IoRequest.ReadConfig _ ->
+          false;
       case IoRequest.DryRunApply _,
           IoRequest.CheckSuccessors _,
           IoRequest.ReadSchedulingRoom _,
@@ -262,7 +270,11 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
 
       case IoRequest.CheckSuccessors(var query) -> query.successors().keySet().toString();
       case IoRequest.DryRunApply(var _, var steps) -> steps.size() + " objects";
-      case IoRequest.Observe _, IoRequest.ReadNodes _, IoRequest.ReadConfig _ -> key.toString();
+      case IoRequest.Observe _,
+          IoRequest.ReadNodes _,
+          IoRequest.ReadAgents _,
+          IoRequest.ReadConfig _ ->
+          key.toString();
       case IoRequest.VerifyVersions _, IoRequest.ReadSchedulingRoom _ -> key.toString();
     };
   }

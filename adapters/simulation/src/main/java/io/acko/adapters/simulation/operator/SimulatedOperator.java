@@ -32,7 +32,7 @@ public final class SimulatedOperator {
   private final Duration downtime = Duration.ofSeconds(3);
   private KubernetesPorts.Connector connector = this::inMemoryPorts;
   private ReconcileDelays delays = ReconcileDelays.DEFAULT;
-  private Optional<String> image = Optional.of("acko:simulated");
+  private String image = "acko:simulated";
   private final List<Module> overrides = new ArrayList<>();
   private Supplier<Duration> slowness = () -> Duration.ZERO;
   private long writesBegun;
@@ -82,12 +82,12 @@ public final class SimulatedOperator {
     delays = new ReconcileDelays(delays.stabilityWindow(), delays.scaleDownDelay(), interval);
   }
 
-  /** Sets the operator's own image from its next start on. Without one, new pods run scripts. */
-  public void setImage(Optional<String> name) {
+  /** Sets the operator's own image from its next start on. */
+  public void setImage(String name) {
     image = name;
   }
 
-  Optional<String> image() {
+  String image() {
     return image;
   }
 

@@ -249,6 +249,7 @@ public final class PermanentFailureOracle implements Oracle {
           !send.step().commands().stream().allMatch(PermanentFailureOracle::protectsRecords);
       case IoRequest.CheckSuccessors _ -> true;
       case IoRequest.ReadNodes _,
+          IoRequest.ReadAgents _,
           IoRequest.ReadConfig _,
           IoRequest.ReadSchedulingRoom _,
           IoRequest.VerifyVersions _,

@@ -18,7 +18,7 @@ import io.acko.application.reconcile.IoResponse;
 import io.acko.domain.aerospike.info.CommitLevel;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.AgentRuntime;
-import io.acko.domain.manifest.SurplusScript;
+import io.acko.domain.manifest.OlderScripts;
 import io.acko.domain.pod.witness.NamespaceReport;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.LifecycleSettings;
@@ -290,6 +290,7 @@ public final class SurplusStarts implements Oracle, MeshListener {
         || pod.spec().list("containers").maps().stream()
             .flatMap(container -> container.list("env").maps().stream())
             .anyMatch(
-                variable -> variable.text("name").equals(Optional.of(SurplusScript.VARIABLE)));
+                variable ->
+                    variable.text("name").equals(Optional.of(OlderScripts.SURPLUS_VARIABLE)));
   }
 }

@@ -136,6 +136,7 @@ public final class TransientFailureOracle implements Oracle {
       case IoRequest.Write _, IoRequest.SendCommands _ -> true;
       case IoRequest.Observe _,
           IoRequest.ReadNodes _,
+          IoRequest.ReadAgents _,
           IoRequest.UpdateStatus _,
           IoRequest.RecordEvent _ ->
           false;

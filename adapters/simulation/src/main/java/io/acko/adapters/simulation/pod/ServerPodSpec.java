@@ -9,9 +9,9 @@ import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.AgentRuntime;
-import io.acko.domain.manifest.MigrationAgent;
+import io.acko.domain.manifest.OlderScripts;
 import io.acko.domain.manifest.ServerProbes;
-import io.acko.domain.manifest.SurplusScript;
+import io.acko.domain.pod.PodVariables;
 import io.acko.domain.spec.ObjectNames;
 import java.util.List;
 import java.util.Optional;
@@ -66,12 +66,12 @@ public record ServerPodSpec(ObjectStore store, StoredObject pod) {
    * neither the migration agent nor its preStop hook.
    */
   public boolean hasMigrationAgent() {
-    return AgentRuntime.isIn(pod.spec()) || hasVariable(MigrationAgent.VARIABLE);
+    return AgentRuntime.isIn(pod.spec()) || hasVariable(OlderScripts.MIGRATIONS_VARIABLE);
   }
 
   /** Returns false for a pod from the Go operator or from version 0.1.0. */
   public boolean keepsWitness() {
-    return AgentRuntime.isIn(pod.spec()) || hasVariable(SurplusScript.VARIABLE);
+    return AgentRuntime.isIn(pod.spec()) || hasVariable(OlderScripts.SURPLUS_VARIABLE);
   }
 
   /** Returns whether the start script watches a server that has not responded yet. */
@@ -81,9 +81,21 @@ public record ServerPodSpec(ObjectStore store, StoredObject pod) {
 
   /** Returns whether the server container has this environment variable. */
   private boolean hasVariable(String name) {
+    return variable(name).isPresent();
+  }
+
+  private Optional<JsonObject> variable(String name) {
     return server().stream()
-        .flatMap(container -> container.list("env").maps().stream())
-        .anyMatch(variable -> variable.text("name").equals(Optional.of(name)));
+        .flatMap(container -> container.objects("env"))
+        .filter(variable -> variable.has("name", name))
+        .findFirst();
+  }
+
+  Optional<Integer> agentPort() {
+    return variable(PodVariables.AGENT_PORT)
+        .filter(_ -> AgentRuntime.isIn(pod.spec()))
+        .flatMap(variable -> variable.text("value"))
+        .map(Integer::valueOf);
   }
 
   /** Returns the service port that the pod declares, on which the operator queries the server. */

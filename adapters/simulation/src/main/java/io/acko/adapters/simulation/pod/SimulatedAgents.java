@@ -31,6 +31,7 @@ public final class SimulatedAgents {
   private final PodServers servers;
   private final ProjectedFiles projected;
   private final IdleAgents idle;
+  private final AgentStates states;
   private final AgentKills kills = new AgentKills();
   private final List<Server> frozen = new ArrayList<>();
   private BiConsumer<ObjectKey, String> log = (_, _) -> {};
@@ -47,6 +48,11 @@ public final class SimulatedAgents {
     this.servers = servers;
     this.projected = projected;
     this.idle = new IdleAgents(mesh);
+    this.states = new AgentStates(servers, pod -> ports(pod, ObjectNames.SERVER_CONTAINER));
+  }
+
+  public AgentStates states() {
+    return states;
   }
 
   public AgentKills kills() {
@@ -71,7 +77,7 @@ public final class SimulatedAgents {
     return ports(
         pod,
         container,
-        new SimulatedNetwork(mesh, store, servers, pod, () -> {}),
+        new SimulatedNetwork(mesh, store, servers, states, pod, () -> {}),
         () -> {},
         () -> false);
   }
@@ -139,7 +145,8 @@ public final class SimulatedAgents {
       Function<PodPorts, PodTask<R>> job,
       BooleanSupplier isAlive) {
     Runnable beforeAction = () -> kills.beforeAction(pod.key());
-    SimulatedNetwork network = new SimulatedNetwork(mesh, store, servers, pod, beforeAction);
+    SimulatedNetwork network =
+        new SimulatedNetwork(mesh, store, servers, states, pod, beforeAction);
     return new AgentProcess<>(ports(pod, container, network, beforeAction, isAlive), network, job);
   }
 
@@ -155,7 +162,7 @@ public final class SimulatedAgents {
     KubeletFiles kubelet =
         new KubeletFiles(projected, store, pod, spec.container(container), clock::wallTime);
     return new PodPorts(
-        new PodIdentity(pod.key().name(), spec.port(), Optional.empty()),
+        new PodIdentity(pod.key().name(), spec.port(), Optional.empty(), spec.agentPort()),
         new SimulatedTextFiles(mesh.files(), mounts, kubelet, beforeAction),
         new SimulatedStorage(
             mesh,

@@ -8,6 +8,7 @@ import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.port.pod.PodNetwork;
 import io.acko.domain.aerospike.info.HostAndPort;
+import io.acko.domain.pod.AgentState;
 import io.acko.domain.pod.InfoReply;
 import io.acko.domain.pod.PodIdentity;
 import io.acko.domain.pod.PortState;
@@ -26,15 +27,22 @@ final class SimulatedNetwork implements PodNetwork {
   private final Mesh mesh;
   private final ObjectStore store;
   private final PodServers servers;
+  private final AgentStates agents;
   private final StoredObject pod;
   private final Runnable beforeAction;
   private Duration waited = Duration.ZERO;
 
   SimulatedNetwork(
-      Mesh mesh, ObjectStore store, PodServers servers, StoredObject pod, Runnable beforeAction) {
+      Mesh mesh,
+      ObjectStore store,
+      PodServers servers,
+      AgentStates agents,
+      StoredObject pod,
+      Runnable beforeAction) {
     this.mesh = mesh;
     this.store = store;
     this.servers = servers;
+    this.agents = agents;
     this.pod = pod;
     this.beforeAction = beforeAction;
   }
@@ -71,6 +79,14 @@ final class SimulatedNetwork implements PodNetwork {
     if (isName && !mesh.resolvesNames()) {
       return new Attempt(PortState.UNRESOLVED, Optional.empty(), isLocal);
     }
+    Optional<StoredObject> agentsPod =
+        podOf(host)
+            .filter(
+                one ->
+                    new ServerPodSpec(store, one).agentPort().equals(Optional.of(address.port())));
+    if (agentsPod.isPresent()) {
+      return toAgent(agentsPod.get(), address.port(), within);
+    }
     Optional<PodServers.Running> process =
         isLocal
             ? servers.of(pod)
@@ -85,6 +101,38 @@ final class SimulatedNetwork implements PodNetwork {
       waited = waited.plus(within);
     }
     return new Attempt(state, process.filter(_ -> state == PortState.OPEN), isLocal);
+  }
+
+  private Optional<StoredObject> podOf(String host) {
+    return store.get(pod.key().sibling(Kinds.POD, host.split("\\.", 2)[0]));
+  }
+
+  private Connection toAgent(StoredObject other, int port, Duration within) {
+    if (agents.isSilent(other) || agents.isSilent(pod)) {
+      waited = waited.plus(within);
+      return new Attempt(PortState.SILENT, Optional.empty(), false);
+    }
+    return agents
+        .response(other, port)
+        .<Connection>map(AgentConnection::new)
+        .orElseGet(() -> new Attempt(PortState.REFUSED, Optional.empty(), false));
+  }
+
+  private record AgentConnection(String response) implements Connection {
+    @Override
+    public PortState state() {
+      return PortState.OPEN;
+    }
+
+    @Override
+    public InfoReply ask(String command, Duration within) {
+      return command.equals(AgentState.COMMAND)
+          ? new InfoReply.Response(response)
+          : new InfoReply.Closed();
+    }
+
+    @Override
+    public void close() {}
   }
 
   private static boolean hasHost(Server server, String host) {
@@ -114,8 +162,7 @@ final class SimulatedNetwork implements PodNetwork {
     if (!isName) {
       return PortState.REFUSED;
     }
-    return store
-        .get(pod.key().sibling(Kinds.POD, host.split("\\.", 2)[0]))
+    return podOf(host)
         .map(StoredObject::pod)
         .filter(state -> !state.node().isEmpty())
         .map(

@@ -5,18 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
 import io.acko.adapters.simulation.kubernetes.Kinds;
+import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteCondition;
+import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.manifest.AgentImage;
+import io.acko.domain.json.JsonValue;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,9 +34,11 @@ class AgentImageScenarioTest {
   private static final String NEW = "acko:new";
   private static final String UNPULLABLE = StoredObject.EMPTY_REGISTRY + "acko:new";
   private static final String SCRIPTS = "";
+  private static final String STORED = "the script of an earlier release";
   private static final Duration SETTLED = Duration.ofMinutes(3);
 
   private final WhiteBoxCluster cluster = new WhiteBoxCluster(/* seed= */ 3);
+  private boolean createsOlderPods;
 
   @Test
   void newClusterRunsTheAgentWithoutATest() {
@@ -61,7 +68,7 @@ class AgentImageScenarioTest {
 
   @ParameterizedTest
   @ValueSource(strings = {SCRIPTS, OLD})
-  void clusterRunsAndChangesAsBeforeWhileTheImageCannotBePulled(String before) {
+  void clusterKeepsItsTemplateWhileTheImageCannotBePulled(String before) {
     create(before);
 
     restartOperatorWith(UNPULLABLE);
@@ -70,9 +77,13 @@ class AgentImageScenarioTest {
     long writes = cluster.apiWrites();
     assertThat(cluster.advance(Duration.ofMinutes(30)).apiWrites()).isEqualTo(writes);
 
-    cluster.edit(spec -> spec.pullSecret("other")).advance(SETTLED).awaitReady();
-    cluster.env().user().delete(Kinds.STATEFUL_SET, "demo-0");
-    cluster.advance(SETTLED).awaitReady().advance(SETTLED);
+    List<String> uids = cluster.podUids();
+    cluster.edit(spec -> spec.dynamicConfig(true).protoFdMax(20_000)).advance(SETTLED);
+    cluster.awaitReady();
+    assertThat(cluster.podUids()).isEqualTo(uids);
+    cluster.edit(spec -> spec.size(4)).advance(SETTLED).awaitReady();
+    cluster.deletePod(POD).advance(SETTLED).awaitReady().advance(SETTLED);
+
     assertThat(templateImage()).isEqualTo(before);
     assertThat(imageOf(pod())).isEqualTo(before);
     assertThat(cluster.records().lost()).isZero();
@@ -84,8 +95,72 @@ class AgentImageScenarioTest {
   }
 
   @Test
+  void earlierAgentImageServesForEditsAndForADeletedStatefulSet() {
+    create(OLD);
+    restartOperatorWith(UNPULLABLE);
+
+    cluster.edit(spec -> spec.pullSecret("other")).advance(SETTLED).awaitReady();
+    cluster.env().user().delete(Kinds.STATEFUL_SET, "demo-0");
+    cluster.advance(SETTLED).awaitReady();
+
+    assertThat(imageOf(pod())).isEqualTo(OLD);
+    assertThat(cluster.records().lost()).isZero();
+  }
+
+  @Test
+  void editOfPodsWithoutAnAgentWaitsForTheImage() {
+    create(SCRIPTS);
+    restartOperatorWith(UNPULLABLE);
+    List<String> uids = cluster.podUids();
+
+    cluster.setImage("aerospike:ce-8.1.2.6").advance(SETTLED).crashPod(POD).advance(SETTLED);
+
+    assertThat(cluster.podUids()).isEqualTo(uids);
+    assertThat(templateImage()).isEqualTo(SCRIPTS);
+    assertThat(cluster.status().problems().toString()).contains(UNPULLABLE);
+
+    restartOperatorWith(NEW);
+
+    cluster.awaitReady();
+    assertThat(imageOf(pod())).isEqualTo(NEW);
+    assertRecordsAreUnchanged();
+  }
+
+  @Test
+  void deletedStatefulSetWithoutAnAgentReturnsOnceTheImageCanBePulled() {
+    create(SCRIPTS);
+    restartOperatorWith(UNPULLABLE);
+
+    cluster.env().user().delete(Kinds.STATEFUL_SET, "demo-0");
+    cluster.advance(SETTLED);
+
+    assertThat(cluster.status().problems().toString()).contains(UNPULLABLE);
+
+    restartOperatorWith(NEW);
+
+    cluster.awaitReady();
+    assertThat(imageOf(pod())).isEqualTo(NEW);
+    assertThat(cluster.records().lost()).isZero();
+  }
+
+  @Test
+  void storedScriptsStayUntilTheLastPodHasTheAgent() {
+    create(SCRIPTS);
+    restartOperatorWith(NEW);
+
+    for (String pod : List.of("demo-0-0", "demo-0-1", "demo-0-2")) {
+      assertThat(scripts()).containsKey(PersistedKey.INIT_SCRIPT.key()).containsValue(STORED);
+      cluster.deletePod(pod).advance(SETTLED).awaitReady();
+    }
+
+    assertThat(cluster.advance(SETTLED).isTrue(ConditionType.REVISION_PENDING)).isFalse();
+    assertThat(scripts()).isEmpty();
+  }
+
+  @Test
   void hibernatedClusterKeepsItsTemplateUntilItRunsAgain() {
     create(SCRIPTS);
+    restartOperatorWith(UNPULLABLE);
     cluster
         .edit(spec -> spec.hibernated(true))
         .await(() -> cluster.pods().isEmpty())
@@ -93,6 +168,7 @@ class AgentImageScenarioTest {
 
     restartOperatorWith(NEW);
     assertThat(templateImage()).isEqualTo(SCRIPTS);
+    assertThat(scripts()).containsValue(STORED);
 
     cluster.edit(spec -> spec.hibernated(false)).advance(SETTLED).awaitReady().advance(SETTLED);
     assertThat(imageOf(pod())).isEqualTo(SCRIPTS);
@@ -119,7 +195,7 @@ class AgentImageScenarioTest {
         .await(() -> cluster.pods().isEmpty())
         .advance(SETTLED);
     cluster.stopOperator();
-    recordImage(StoredObject.EMPTY_REGISTRY + OLD);
+    editAll(Kinds.STATEFUL_SET, set -> withImage(set, StoredObject.EMPTY_REGISTRY + OLD));
     setImage(NEW);
     cluster.startOperator().advance(SETTLED);
     assertThat(templateImage()).isEqualTo(StoredObject.EMPTY_REGISTRY + OLD);
@@ -130,17 +206,19 @@ class AgentImageScenarioTest {
     assertThat(cluster.records().lost()).isZero();
   }
 
-  @Test
-  void operatorWithoutAnImageLeavesTheAgentInPlace() {
-    create(OLD);
-
-    restartOperatorWith(SCRIPTS);
-
-    assertThat(templateImage()).isEqualTo(OLD);
-  }
-
+  /** For {@link #SCRIPTS}, the operator is stopped afterwards, as during an upgrade. */
   private void create(String image) {
-    setImage(image);
+    setImage(image.equals(SCRIPTS) ? OLD : image);
+    createsOlderPods = image.equals(SCRIPTS);
+    cluster
+        .env()
+        .kubernetes()
+        .store()
+        .mutate(
+            (key, object) ->
+                createsOlderPods && key.kind().equals(Kinds.POD)
+                    ? OlderPods.withoutAgent(object)
+                    : object);
     cluster.spec().pvcs(true);
     cluster
         .create()
@@ -149,6 +227,31 @@ class AgentImageScenarioTest {
         .advance(SETTLED)
         .deleteRecords(50)
         .advance(SETTLED);
+    if (image.equals(SCRIPTS)) {
+      cluster.stopOperator();
+      removeAgent();
+    }
+  }
+
+  private void removeAgent() {
+    createsOlderPods = false;
+    editAll(
+        Kinds.STATEFUL_SET,
+        set -> {
+          JsonObject template = OlderPods.withoutAgent(set.map("spec").map("template"));
+          return withImage(set.with("spec", set.map("spec").with("template", template)), SCRIPTS);
+        });
+    JsonObject stored = JsonObject.of(PersistedKey.VOLUMES_SCRIPT.key(), STORED);
+    editAll(
+        Kinds.CONFIG_MAP,
+        map -> withImage(map.with("data", map.map("data").overlaidBy(stored)), SCRIPTS));
+  }
+
+  private Map<String, String> scripts() {
+    Map<String, String> entries =
+        new TreeMap<>(all(Kinds.CONFIG_MAP).getFirst().body().map("data").texts());
+    entries.keySet().removeIf(key -> !key.endsWith(".sh"));
+    return entries;
   }
 
   private void restartOperatorWith(String image) {
@@ -157,28 +260,37 @@ class AgentImageScenarioTest {
     cluster.startOperator().advance(SETTLED);
   }
 
-  private void recordImage(String image) {
-    cluster
-        .env()
-        .kubernetes()
-        .store()
-        .edit(
-            StoreWriter.USER,
-            all(Kinds.STATEFUL_SET).getFirst().key(),
-            WriteCondition.ANY,
-            set ->
-                set.with(
-                    "metadata",
-                    set.map("metadata")
-                        .with(
-                            "annotations",
-                            set.map("metadata")
-                                .map("annotations")
-                                .overlaidBy(AgentImage.annotations(Optional.of(image))))));
+  private void editAll(String kind, UnaryOperator<JsonObject> change) {
+    for (StoredObject object : all(kind)) {
+      cluster
+          .env()
+          .kubernetes()
+          .store()
+          .apply(
+              StoreWriter.OPERATOR,
+              new ObjectStore.ApplyRequest(
+                  StoreWriter.OPERATOR.toString(),
+                  /* force= */ true,
+                  change.apply(object.written())),
+              object.key(),
+              WriteCondition.ANY);
+    }
+  }
+
+  private static JsonObject withImage(JsonObject object, String image) {
+    String key = PersistedKey.AGENT_IMAGE.key();
+    JsonObject annotations = object.map("metadata").map("annotations").without(key);
+    return object.with(
+        "metadata",
+        object
+            .map("metadata")
+            .with(
+                "annotations",
+                image.equals(SCRIPTS) ? annotations : annotations.with(key, JsonValue.of(image))));
   }
 
   private void setImage(String image) {
-    cluster.env().operator().setImage(Optional.of(image).filter(name -> !name.equals(SCRIPTS)));
+    cluster.env().operator().setImage(image);
   }
 
   private void assertRecordsAreUnchanged() {

@@ -157,7 +157,7 @@ class RepeatedReconcileTest {
         };
     Module core =
         new CoreModule(
-            new ReconcilePlanner("simulated", CircuitBreakerConfig.DEFAULT), Optional.empty());
+            new ReconcilePlanner("simulated", CircuitBreakerConfig.DEFAULT), "acko:simulated");
     return Injectors.wire(Modules.combine(core, ports), ReconcileCluster.class);
   }
 }

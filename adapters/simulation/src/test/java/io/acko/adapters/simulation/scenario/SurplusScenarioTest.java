@@ -9,7 +9,7 @@ import io.acko.adapters.simulation.api.Deletes;
 import io.acko.adapters.simulation.api.SimulatedCluster;
 import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
-import io.acko.domain.state.topology.SurplusRecords;
+import io.acko.domain.pod.AgentWait;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
@@ -109,7 +109,7 @@ class SurplusScenarioTest {
     cluster.await(
         () ->
             cluster.status().problems().stream()
-                .anyMatch(one -> one.message().contains(SurplusRecords.WAITING)));
+                .anyMatch(one -> one.message().contains(AgentWait.forCopies("test").text())));
     assertThat(erasures).isZero();
   }
 

@@ -35,7 +35,7 @@ public record StartupError(String text, int exitCode) {
    */
   public static final int IN_A_CONTAINER = 1;
 
-  /** Returns what the start script of a pod reports for the error. */
+  /** Returns what the supervisor of a pod reports for the error. */
   public static String terminationMessage(String text) {
     return PodProblem.NEVER_STARTED + "\n" + logLines(text);
   }

@@ -1,0 +1,35 @@
+package io.acko.adapters.pod.agent;
+
+import io.acko.adapters.pod.StateListener;
+import io.acko.application.pod.PodPorts;
+import io.acko.application.pod.state.AgentNotes;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+
+/** Reports the agent's state for as long as this process runs. No other job depends on it. */
+final class StatePort {
+  private StatePort() {}
+
+  /**
+   * Starts to listen, if the pod has a port for it.
+   *
+   * @param hasServer whether this process runs beside a server
+   */
+  static void open(PodPorts ports, boolean hasServer) {
+    ports
+        .pod()
+        .agentPort()
+        .ifPresent(
+            port -> new Jobs(ports.log()).runOnce("state", () -> serve(ports, port, hasServer)));
+  }
+
+  private static void serve(PodPorts ports, int port, boolean hasServer) {
+    AgentNotes notes = new AgentNotes(ports);
+    try (StateListener listener =
+        StateListener.open(new InetSocketAddress(port), () -> notes.state(hasServer))) {
+      listener.serve();
+    } catch (IOException failure) {
+      ports.log().say(Agent.LOG_PREFIX + "reports no state on port " + port + ": " + failure);
+    }
+  }
+}

@@ -1,0 +1,90 @@
+package io.acko.domain.pod;
+
+import io.acko.domain.failure.Reading;
+import io.acko.domain.json.ImmutableSortedMap;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonParser;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.json.JsonValue;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What a pod's agent tells the operator and the other agents. It responds to the info command
+ * {@link #COMMAND} with one line of JSON, and accepts no other command.
+ *
+ * <p>Agents of several releases share a cluster, so a reader ignores unknown fields. No state
+ * permits an erasure or a disruption.
+ *
+ * @param pod the pod's name. An address can pass to another pod, so the reader compares it
+ * @param awaited what delays the start of the server
+ * @param kept why the pod kept its stored records at its last start, by Aerospike namespace
+ */
+public record AgentState(
+    String pod, Server server, Optional<AgentWait> awaited, SortedMap<String, String> kept) {
+  public static final String COMMAND = "state";
+
+  /** Limits each text from an agent, because it ends up in the status. */
+  private static final int MAX_TEXT_LENGTH = 300;
+
+  /** How far the pod's server has come. */
+  public enum Server {
+    /** The agent is still preparing the start. */
+    NOT_STARTED,
+    /** It has not responded yet: it loads its records, or waits for its first cluster. */
+    STARTING,
+    /** It has responded at least once. */
+    STARTED
+  }
+
+  public AgentState {
+    kept = ImmutableSortedMap.copyOf(kept);
+  }
+
+  /** Returns what the pod waits for, if the wait is of this kind. */
+  public Optional<AgentWait> awaited(AgentWait.Kind kind) {
+    return awaited.filter(wait -> wait.kind() == kind);
+  }
+
+  public String response() {
+    return JsonPrinter.print(
+        JsonObject.build()
+            .put("pod", pod)
+            .put("server", server.name())
+            .putText("waitsFor", awaited.map(AgentWait::line))
+            .putUnlessEmpty("kept", JsonObject.ofTexts(kept))
+            .build());
+  }
+
+  /** Reads a {@link #response}. The result is empty unless it is a state of the expected pod. */
+  public static Optional<AgentState> parse(String expectedPod, String response) {
+    JsonObject fields = JsonParser.parse(response).map(JsonValue::asMap).orElse(JsonObject.EMPTY);
+    SortedMap<String, String> kept = new TreeMap<>();
+    fields.map("kept").texts().forEach((name, why) -> kept.put(name, printable(why)));
+    Optional<AgentWait> awaited =
+        fields.text("waitsFor").map(AgentState::printable).flatMap(AgentWait::parse);
+    return Stream.of(Server.values())
+        .filter(server -> fields.has("pod", expectedPod) && fields.has("server", server.name()))
+        .findFirst()
+        .map(server -> new AgentState(expectedPod, server, awaited, kept));
+  }
+
+  /** Reads the responses of several pods, and leaves out each pod without a valid one. */
+  public static Map<String, AgentState> parseAll(Map<String, Reading<String>> responses) {
+    Map<String, AgentState> states = new TreeMap<>();
+    responses.forEach(
+        (pod, response) ->
+            response
+                .known()
+                .flatMap(text -> parse(pod, text))
+                .ifPresent(one -> states.put(pod, one)));
+    return states;
+  }
+
+  private static String printable(String text) {
+    return text.substring(0, Math.min(text.length(), MAX_TEXT_LENGTH)).replaceAll("[^ -~]", "?");
+  }
+}
