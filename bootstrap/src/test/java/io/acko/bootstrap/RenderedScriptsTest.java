@@ -68,6 +68,8 @@ class RenderedScriptsTest {
           new Suppression("SC2006", "flock -n"),
           // The inner shell expands its own arguments.
           new Suppression("SC2016", "timeout 2 bash -c"),
+          // grep reads the error message, not file names.
+          new Suppression("SC2010", "grep -q 'No such file'"),
           // The Job sets these environment variables.
           new Suppression("SC2153", "<<<\"$NODES\""));
 

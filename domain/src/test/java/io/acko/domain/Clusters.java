@@ -166,6 +166,10 @@ public final class Clusters {
         .withNodes(nodes);
   }
 
+  /** The mount by which the operator recognizes a pod with the agent. */
+  static final ObservedPod.Mount AGENT_MOUNT =
+      new ObservedPod.Mount(ObjectNames.AGENT_DIRECTORY, ObjectNames.AGENT_CONTAINER, "");
+
   /** Returns an up-to-date pod of the first rack. */
   public static ObservedPod pod(String name, boolean ready, ClusterSpec spec) {
     Rack rack = spec.racks().getFirst();
@@ -176,6 +180,7 @@ public final class Clusters {
             spec.image(),
             ServerConfig.of(spec, rack).hash(new ObjectNames(KEY)),
             PodSpecHash.digest(spec, rack))
+        .mounts(List.of(AGENT_MOUNT))
         .ready(ready)
         .build();
   }

@@ -338,7 +338,9 @@ public final class TestCluster {
       return TestPod.named(name)
           .uid(new Uid(uid))
           .rack(made.rack())
-          .mounts(mounts.orElse(made.mounts()))
+          .mounts(
+              Stream.concat(mounts.orElse(made.mounts()).stream(), Stream.of(Clusters.AGENT_MOUNT))
+                  .toList())
           .terminating(terminating)
           .forceDeleted(forceDeleted)
           .revision(

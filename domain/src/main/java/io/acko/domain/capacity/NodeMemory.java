@@ -14,8 +14,11 @@ import java.math.BigDecimal;
  * @param podLimitBytes the memory limit of the server container; 0 if there is no limit
  */
 public record NodeMemory(double systemBytes, double otherBytes, double podLimitBytes) {
+  /** The resident memory of the pod's agent, which shares the server's limit (measured). */
+  private static final int AGENT_MEBIBYTES = 50;
+
   private static final double IDLE_BYTES =
-      (double) PodSettings.IDLE_SERVER_MEBIBYTES * Usage.MEBIBYTE;
+      (double) (PodSettings.IDLE_SERVER_MEBIBYTES + AGENT_MEBIBYTES) * Usage.MEBIBYTE;
 
   /**
    * A tolerance for comparisons with the system memory, which is derived from a rounded percentage.
@@ -45,10 +48,10 @@ public record NodeMemory(double systemBytes, double otherBytes, double podLimitB
   }
 
   /**
-   * Returns the memory that a forecast reserves for a server without records, normally {@link
-   * #IDLE_BYTES}. The result is 0 if the pod has no memory limit, or if the limit is at most that
-   * amount. For such a small limit, the preflight (a trial start in a separate pod) tests whether
-   * the server can run.
+   * Returns the memory that a forecast reserves for the agent and a server without records,
+   * normally {@link #IDLE_BYTES}. The result is 0 if the pod has no memory limit, or if the limit
+   * is at most that amount. For such a small limit, the preflight (a trial start in a separate pod)
+   * tests whether the server can run.
    */
   double idleBytes() {
     return podLimitBytes > IDLE_BYTES ? IDLE_BYTES : 0;

@@ -2,9 +2,9 @@ package io.acko.domain.manifest;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.observation.AerospikeEndpoint;
+import io.acko.domain.observation.AgentState;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.pod.AgentState;
 import io.acko.domain.spec.ClusterSpec;
 import java.util.HashSet;
 import java.util.List;

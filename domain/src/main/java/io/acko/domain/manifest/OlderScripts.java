@@ -1,11 +1,14 @@
 package io.acko.domain.manifest;
 
+import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.pod.PodPaths;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,19 +43,28 @@ public final class OlderScripts {
         : JsonObject.EMPTY;
   }
 
-  /** Returns whether the template calls a script that was lost with the rack's ConfigMap. */
-  public static boolean lacksScript(ObservedCluster observed, int rack, JsonObject template) {
-    String volumes = PersistedKey.VOLUMES_SCRIPT.key();
-    return observed.configMapEntry(rack, volumes).isEmpty()
-        && template
-            .map("spec")
+  /**
+   * Returns whether a pod can start from the template. A script may be lost with the ConfigMap, and
+   * the Go operator's template has no volume for the access addresses.
+   */
+  public static boolean canStart(ObservedCluster observed, Rack rack, JsonObject template) {
+    String script = PersistedKey.VOLUMES_SCRIPT.key();
+    JsonObject podSpec = template.map("spec");
+    boolean callsScript =
+        podSpec
             .objects("initContainers")
-            .anyMatch(one -> one.list("command").texts().contains(PodPaths.inConfigMap(volumes)));
+            .anyMatch(one -> one.list("command").texts().contains(PodPaths.inConfigMap(script)));
+    boolean needsAddresses =
+        !ServerConfig.of(observed.spec(), rack).injectedAddresses(observed.spec()).isEmpty();
+    return (!callsScript || observed.configMapEntry(rack.id(), script).isPresent())
+        && (!needsAddresses
+            || podSpec
+                .objects("volumes")
+                .anyMatch(one -> one.has("name", ObjectNames.ADVERTISED_VOLUME)));
   }
 
   private static boolean mayBeCalled(ObservedCluster observed, int rack) {
-    Optional<ObservedObject> set =
-        Optional.ofNullable(observed.objects().get(observed.names().statefulSet(rack)));
+    Optional<ObservedObject> set = observed.object(observed.names().statefulSet(rack));
     List<ObservedPod> pods = observed.pods().stream().filter(pod -> pod.rack() == rack).toList();
     // A missing pod may be on its way with the last template, and a removed script cannot return.
     boolean mayAwaitOlderPod =

@@ -51,11 +51,6 @@ public record PodTemplate(
   private static final JsonObject POD_NAME = envFromField("POD_NAME", "metadata.name");
   private static final JsonArray SERVER_ENV = JsonArray.of(POD_NAME);
 
-  /** The annotations that say what a pod's containers do. */
-  private static final List<String> ANNOTATIONS_OF_CONTAINERS =
-      List.of(
-          ObjectNames.TEMPLATE_HASH, ObjectNames.VOLUME_INIT_ID, ObjectNames.READINESS_GATE_STATE);
-
   /** The value of {@code spec.template} in the StatefulSet. */
   public JsonObject build() {
     JsonObject own = metadata(CustomMetadata.NONE);
@@ -78,28 +73,7 @@ public record PodTemplate(
             "annotations", annotations.with(ObjectNames.TEMPLATE_HASH, JsonValue.of(digest))));
   }
 
-  /**
-   * Returns a stored template without the agent, with the parts of this one that change without a
-   * restart: the labels, the annotations and the blocked Kubernetes nodes.
-   */
-  JsonObject around(JsonObject stored) {
-    JsonObject metadata = metadata(spec.pod().metadata());
-    JsonObject annotations = metadata.map("annotations");
-    JsonObjectBuilder ofContainers = JsonObject.build();
-    for (String name : ANNOTATIONS_OF_CONTAINERS) {
-      annotations = annotations.without(name);
-      ofContainers.putText(name, stored.text("metadata", "annotations", name));
-    }
-    JsonObject affinity =
-        JsonObject.build()
-            .putUnlessEmpty("affinity", PodScheduling.affinity(names, spec, rack))
-            .build();
-    return JsonObject.of("spec", stored.map("spec").without("affinity").overlaidBy(affinity))
-        .with(
-            "metadata", metadata.with("annotations", annotations.overlaidBy(ofContainers.build())));
-  }
-
-  private JsonObject metadata(CustomMetadata user) {
+  JsonObject metadata(CustomMetadata user) {
     NetworkSettings networking = spec.networking();
     JsonObjectBuilder annotations =
         JsonObject.build()

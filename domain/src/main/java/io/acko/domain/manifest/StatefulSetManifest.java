@@ -59,7 +59,11 @@ public final class StatefulSetManifest {
             .put("podManagementPolicy", owner.spec().pod().podManagementPolicy().text())
             .put("updateStrategy", JsonObject.of("type", "OnDelete"))
             .put("selector", ManifestFragments.podSelector(names))
-            .put("template", keptTemplate.map(template::around).orElseGet(template::build))
+            .put(
+                "template",
+                keptTemplate
+                    .map(stored -> StoredTemplate.updated(stored, template))
+                    .orElseGet(template::build))
             .putUnlessEmpty("volumeClaimTemplates", claimTemplates));
   }
 

@@ -6,6 +6,7 @@ import io.acko.domain.observation.StartFailures;
 import io.acko.domain.pod.AgentCommand;
 import io.acko.domain.pod.PodPaths;
 import io.acko.domain.pod.start.OrderLines;
+import io.acko.domain.pod.witness.MissedWrites;
 import io.acko.domain.pod.witness.UnwatchedMark;
 import java.time.Duration;
 import java.util.Map;
@@ -17,7 +18,8 @@ import java.util.Map;
  *
  * <p>The script makes no decision about data. If the agent cannot prepare a start, no server
  * starts. After that, an agent that ends or freezes is replaced, and the server keeps running.
- * Meanwhile its files have the {@link UnwatchedMark}.
+ * Meanwhile its files have the {@link UnwatchedMark}, and the script passes each rejected write in
+ * the log on to the server, as the mark of {@link MissedWrites}.
  */
 public final class SupervisorScript {
   /** The longest time by which the agent delays the server's SIGTERM. */
@@ -63,6 +65,8 @@ public final class SupervisorScript {
             Map.entry("UNANSWERED_FILE", PersistedKey.UNANSWERED.key()),
             Map.entry("WAITING_FILE", PersistedKey.AWAITING_COPIES.key()),
             Map.entry("MISSED_WRITES_FILE", PersistedKey.MISSED_WRITES.key()),
+            Map.entry("MISSED_WRITES_COMMAND", MissedWrites.markCommand("$name")),
+            Map.entry("INFO_FUNCTION", ShellScript.INFO_FUNCTION.stripTrailing()),
             Map.entry("STARTED_FILE", PersistedKey.STARTED.key()),
             Map.entry("TERMINATION_LOG", PodPaths.TERMINATION_LOG),
             Map.entry("NEVER_STARTED", PodProblem.NEVER_STARTED),

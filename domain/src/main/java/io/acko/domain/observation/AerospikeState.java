@@ -2,7 +2,6 @@ package io.acko.domain.observation;
 
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ImmutableSortedMap;
-import io.acko.domain.pod.AgentState;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;

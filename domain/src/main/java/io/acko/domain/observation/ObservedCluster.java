@@ -4,7 +4,6 @@ import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.JsonObject;
-import io.acko.domain.pod.AgentState;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;

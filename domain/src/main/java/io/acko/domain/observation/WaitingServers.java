@@ -1,7 +1,6 @@
 package io.acko.domain.observation;
 
 import io.acko.domain.aerospike.parameter.ServerVersion;
-import io.acko.domain.pod.AgentState;
 import io.acko.domain.status.DisruptionState;
 import io.acko.domain.status.NamespaceHistory;
 import io.acko.domain.status.Store;

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param servicePort the service port of its server, which it also assumes for the other servers
  * @param adminPort a port that still accepts connections at {@code proto-fd-max}
- * @param agentPort where its agent and the other agents report their {@link AgentState}
+ * @param agentPort where its agent and the other agents report their state
  */
 public record PodIdentity(
     String name, int servicePort, Optional<Integer> adminPort, Optional<Integer> agentPort) {

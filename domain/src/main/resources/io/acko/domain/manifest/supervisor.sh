@@ -69,8 +69,17 @@ store_mark() {
       iflag=fullblock conv=sync,notrunc,fsync status=none || mark=unknown
   done
 }
+# The other pods cannot see that no agent watches, so they must learn of a rejected write without one.
+relay_rejections() (
+  [ -s __MISSED_WRITES_FILE__ ] && exec 3<>"/dev/tcp/127.0.0.1/$__SERVICE_PORT_VARIABLE__" || exit
+  __INFO_FUNCTION__
+  read_timeout=1
+  info namespaces && for name in ${value//;/ }; do
+    ! grep -qF -e "{$name}" -e arenax __MISSED_WRITES_FILE__ || info "__MISSED_WRITES_COMMAND__"
+  done
+)
 # With the file of the counts, the next agent knows that it has missed something.
-note_absence() { ! kill -0 "$server" || { true >> __COUNTS_FILE__; store_mark __UNWATCHED__; }; }
+note_absence() { ! kill -0 "$server" || { true >> __COUNTS_FILE__; store_mark __UNWATCHED__; relay_rejections; }; }
 keep_agent() {
   trap 'kill -KILL $!; wait; note_absence; exit 0' TERM
   while kill -0 "$server"; do

@@ -155,7 +155,8 @@ class PodTemplateTest {
     assertThat(created(pod))
         .containsExactly("/opt/aerospike/smd", "/opt/aerospike/usr/udf/lua", "/opt/aerospike/data");
     assertThat(mountPaths(pod))
-        .containsExactly("/opt/aerospike", "/etc/aerospike", "/configmap", "/migration-hold");
+        .containsExactly(
+            "/opt/aerospike", "/etc/aerospike", "/configmap", "/migration-hold", "/opt/acko-pod");
   }
 
   /** The kubelet does not create a container whose subPathExpr has an undefined variable. */
@@ -199,7 +200,8 @@ class PodTemplateTest {
             "/var/run/aerospike",
             "/etc/aerospike",
             "/configmap",
-            "/migration-hold");
+            "/migration-hold",
+            "/opt/acko-pod");
   }
 
   private static ClusterSpec spec(String change) {

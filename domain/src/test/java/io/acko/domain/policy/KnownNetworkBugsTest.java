@@ -55,7 +55,7 @@ class KnownNetworkBugsTest {
         pod(Clusters.spec(3)).list("containers").maps().getFirst().list("ports").maps();
     assertThat(ports)
         .extracting(port -> port.text("name").orElse(""))
-        .containsExactly("service", "fabric", "heartbeat", "aerospike-admin");
+        .containsExactly("service", "fabric", "heartbeat", "aerospike-admin", "aerospike-agent");
     assertThat(bodies(Clusters.spec(3), ObjectKind.SERVICE))
         .isNotEmpty()
         .allSatisfy(

@@ -1,6 +1,6 @@
 package io.acko.adapters.pod;
 
-import io.acko.domain.pod.AgentState;
+import io.acko.domain.observation.AgentState;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.acko.application.pod.state.AgentQuery;
 import io.acko.application.port.pod.PodNetwork;
 import io.acko.domain.aerospike.info.HostAndPort;
-import io.acko.domain.pod.AgentState;
+import io.acko.domain.observation.AgentState;
 import io.acko.domain.pod.InfoReply;
 import io.acko.domain.pod.PodIdentity;
 import java.io.IOException;

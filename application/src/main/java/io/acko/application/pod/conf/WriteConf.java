@@ -4,7 +4,7 @@ import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
 import io.acko.application.pod.state.AgentNotes;
 import io.acko.domain.api.PersistedKey;
-import io.acko.domain.pod.AgentWait;
+import io.acko.domain.observation.AgentWait;
 import io.acko.domain.pod.InitResult;
 import io.acko.domain.pod.PodPaths;
 import io.acko.domain.pod.conf.AccessAddresses;

@@ -2,8 +2,8 @@ package io.acko.application.pod.state;
 
 import io.acko.application.pod.PodPorts;
 import io.acko.domain.api.PersistedKey;
-import io.acko.domain.pod.AgentState;
-import io.acko.domain.pod.AgentWait;
+import io.acko.domain.observation.AgentState;
+import io.acko.domain.observation.AgentWait;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;

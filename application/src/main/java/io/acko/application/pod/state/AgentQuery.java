@@ -3,7 +3,7 @@ package io.acko.application.pod.state;
 import io.acko.application.pod.PodPorts;
 import io.acko.application.port.pod.PodNetwork;
 import io.acko.domain.aerospike.info.HostAndPort;
-import io.acko.domain.pod.AgentState;
+import io.acko.domain.observation.AgentState;
 import io.acko.domain.pod.start.MemberEntries;
 import java.time.Duration;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import io.acko.domain.api.Provisional;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
-import io.acko.domain.pod.AgentState;
+import io.acko.domain.observation.AgentState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,6 @@
 package io.acko.domain.aerospike.info;
 
 import io.acko.domain.failure.Reading;
-import io.acko.domain.pod.AgentState;
 import java.math.BigInteger;
 import java.util.Base64;
 import java.util.List;
@@ -23,7 +22,7 @@ public final class InfoCommands {
 
   /** Goes to a pod's agent instead of its server. */
   public static final InfoCommand<String> AGENT_STATE =
-      new InfoCommand<>(InfoText.of(AgentState.COMMAND), InfoValueParser::nonBlank);
+      new InfoCommand<>(InfoText.of("state"), InfoValueParser::nonBlank);
 
   public static final InfoCommand<String> BUILD =
       new InfoCommand<>(InfoText.of("build"), InfoValueParser::version);

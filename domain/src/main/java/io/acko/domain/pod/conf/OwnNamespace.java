@@ -1,7 +1,7 @@
 package io.acko.domain.pod.conf;
 
+import io.acko.domain.observation.AgentWait;
 import io.acko.domain.observation.StartupFiles;
-import io.acko.domain.pod.AgentWait;
 import io.acko.domain.pod.ConfLines;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,7 +1,7 @@
 package io.acko.domain.pod.surplus;
 
+import io.acko.domain.observation.AgentState;
 import io.acko.domain.observation.RestartWitness;
-import io.acko.domain.pod.AgentState;
 import io.acko.domain.pod.witness.MemberReport;
 import java.time.Duration;
 import java.time.Instant;

@@ -318,7 +318,9 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
 
   boolean hasPassed() {
     // Without room for the agent, the kubelet evicts the pod a moment after it has become ready.
-    return pod().filter(pod -> pod.ready() && pod.containers().hasRoomForAgent()).isPresent();
+    return pod().filter(pod -> pod.ready() && pod.containers().hasRoomForAgent()).isPresent()
+        // Its machine may have the image from another pod. Only the test pod always pulls it.
+        && !KeptTemplate.wouldLoseWorkingTemplate(observed, rack);
   }
 
   /** Returns why the pod cannot run in any size that the API server admits. */
@@ -445,6 +447,8 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
                 resource.appliedSpec().flatMap(spec -> userContainer(spec, problem.container())));
     return (isUnchanged && problem.reason() == FailureReason.CONTAINER_CRASHED)
         || isInjected(problem.container())
+        || (problem.container().equals(ObjectNames.AGENT_CONTAINER)
+            && KeptTemplate.of(observed, rack).isPresent())
         || (problem.reason() == FailureReason.IMAGE_PULL_FAILED && lacksImageRewrite())
         || (problem.reason() != FailureReason.IMAGE_PULL_FAILED
             && PreflightPodManifest.lacksVolumes(resource, rack, problem));

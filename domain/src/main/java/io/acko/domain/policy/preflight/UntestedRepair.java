@@ -43,9 +43,7 @@ record UntestedRepair(ObservedCluster observed, Rack rack, Manifest test) {
 
   /** Returns why the change need not wait for the preflight; empty if it must wait. */
   Optional<String> reason() {
-    // The change would replace a pod template that works by one that cannot start.
-    if (KeptTemplate.awaitsAgent(observed)
-        && observed.preflight().pods().stream().anyMatch(ObservedPod::lacksAgentImage)) {
+    if (KeptTemplate.wouldLoseWorkingTemplate(observed, rack)) {
       return Optional.empty();
     }
     List<ObservedPod> broken =

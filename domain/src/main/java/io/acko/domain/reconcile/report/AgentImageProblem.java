@@ -5,6 +5,7 @@ import io.acko.domain.manifest.AgentImage;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.policy.preflight.AgentImageTrial;
 import io.acko.domain.policy.preflight.KeptTemplate;
+import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.util.Optional;
@@ -17,6 +18,15 @@ final class AgentImageProblem {
     return AgentImageTrial.of(input.inEffect())
         .flatMap(trial -> trial.obstacle().map(obstacle -> problem(trial, obstacle)))
         .or(() -> lackOfRoom(input.inEffect()));
+  }
+
+  /** Advises a restart for the present pod template, once a restart would bring it. */
+  static Advice restartForTemplate(ObservedCluster observed, String action) {
+    ClusterKey key = observed.resource().key();
+    return KeptTemplate.awaitsAgent(observed)
+        ? Advice.of(
+            "let the pods pull the operator's image; once its test pod has started, " + action)
+        : Advice.of(action, "acko restart %s -n %s".formatted(key.name(), key.namespace()));
   }
 
   private static Optional<Problem> lackOfRoom(ObservedCluster observed) {

@@ -1,12 +1,10 @@
 package io.acko.domain.reconcile.report;
 
 import io.acko.domain.aerospike.parameter.ServerVersion;
-import io.acko.domain.failure.Advice;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.WaitingServers;
-import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.util.List;
@@ -31,16 +29,14 @@ final class OlderProbesProblem {
     if (pods.isEmpty() || observed.spec().size() < 2) {
       return Optional.empty();
     }
-    ClusterKey key = observed.resource().key();
     return Optional.of(
         new Problem(
             Reason.PROBES_END_WAITING_SERVER,
             "",
             "Server 8.2 or later is silent while it waits for other servers. The liveness probes of these older pods would then end it every few minutes, and a lower min-cluster-size would reach it only at its next start: "
                 + String.join(", ", pods),
-            Advice.of(
-                "restart the pods once, which gives them the present probes",
-                "acko restart %s -n %s".formatted(key.name(), key.namespace()))));
+            AgentImageProblem.restartForTemplate(
+                observed, "restart the pods once, which gives them the present probes")));
   }
 
   private static Optional<ServerVersion> version(ObservedCluster observed, ObservedPod pod) {

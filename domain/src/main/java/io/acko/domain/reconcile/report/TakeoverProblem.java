@@ -3,11 +3,9 @@ package io.acko.domain.reconcile.report;
 import io.acko.domain.aerospike.config.ConflictResolution;
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.facts.MinClusterSize;
-import io.acko.domain.failure.Advice;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterDefaults;
-import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.util.ArrayList;
@@ -39,7 +37,6 @@ final class TakeoverProblem {
     if (losses.isEmpty()) {
       return Optional.empty();
     }
-    ClusterKey key = observed.resource().key();
     return Optional.of(
         new Problem(
             Reason.CRASH_LOSES_SETTINGS,
@@ -47,9 +44,9 @@ final class TakeoverProblem {
             "After a crash, a server can lack "
                 + String.join(", and ", losses)
                 + ". The operator then sets the values again, but records can be overwritten before that",
-            Advice.of(
-                "restart the pods once, which gives them this operator's template; the first restart after a takeover needs room for each pod to grow by half",
-                "acko restart %s -n %s".formatted(key.name(), key.namespace()))));
+            AgentImageProblem.restartForTemplate(
+                observed,
+                "restart the pods once, which gives them this operator's template; the first restart after a takeover needs room for each pod to grow by half")));
   }
 
   private static Optional<String> loss(

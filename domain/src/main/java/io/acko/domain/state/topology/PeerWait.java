@@ -1,13 +1,13 @@
 package io.acko.domain.state.topology;
 
 import io.acko.domain.failure.Advice;
+import io.acko.domain.observation.AgentState;
+import io.acko.domain.observation.AgentWait;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.observation.WaitingServers;
-import io.acko.domain.pod.AgentState;
-import io.acko.domain.pod.AgentWait;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;

@@ -2,8 +2,8 @@ package io.acko.domain.pod.surplus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.observation.AgentState;
 import io.acko.domain.observation.RestartWitness;
-import io.acko.domain.pod.AgentState;
 import io.acko.domain.pod.Responses;
 import io.acko.domain.pod.witness.MemberReport;
 import java.time.Duration;

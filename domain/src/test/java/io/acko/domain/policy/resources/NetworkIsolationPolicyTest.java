@@ -154,7 +154,7 @@ class NetworkIsolationPolicyTest {
     assertThat(body(view(CILIUM).withOperator(ON_HOST)).objects("spec", "ingress"))
         .filteredOn(rule -> rule.list("fromEntities").texts().contains("remote-node"))
         .flatMap(rule -> ports(rule.list("toPorts").maps().getFirst()))
-        .containsExactlyInAnyOrder("3000", "3008");
+        .containsExactlyInAnyOrder("3000", "3008", "13009");
   }
 
   @Test
@@ -309,7 +309,7 @@ class NetworkIsolationPolicyTest {
     assertThat(ports(spec.list("ingress").maps().getFirst()))
         .containsExactly("3011", "3012", "3021");
     assertThat(spec.objects("ingress").skip(1).flatMap(rule -> ports(rule).stream()))
-        .containsOnly("3008", "3010", "9200");
+        .containsOnly("3008", "13009", "3010", "9200");
   }
 
   @ParameterizedTest

@@ -113,7 +113,7 @@ class AccessAddressPolicyTest {
 
     assertThat(template.list("volumes").maps())
         .anyMatch(one -> one.text("name").equals(Optional.of(ObjectNames.ADVERTISED_VOLUME)));
-    assertThat(template.list("initContainers").maps().getFirst().list("volumeMounts").maps())
+    assertThat(template.list("initContainers").maps().get(1).list("volumeMounts").maps())
         .anyMatch(one -> one.text("mountPath").equals(Optional.of("/advertised")));
     assertThat(template.list("containers").maps().getFirst().list("volumeMounts").maps())
         .noneMatch(one -> one.text("mountPath").equals(Optional.of("/advertised")));

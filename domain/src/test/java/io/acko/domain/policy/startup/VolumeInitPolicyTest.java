@@ -43,7 +43,7 @@ class VolumeInitPolicyTest {
     JsonObject template = template(cluster);
     assertThat(template.map("spec").list("initContainers").maps())
         .extracting(one -> one.text("name").orElse(""))
-        .containsExactly("aerospike-init", "aerospike-directories");
+        .containsExactly(ObjectNames.AGENT_CONTAINER, "aerospike-init", "aerospike-directories");
     assertThat(template.toString()).doesNotContain("aerospike-order", ObjectNames.VOLUME_INIT_ID);
     assertThat(cluster.observed().object(CLAIM).orElseThrow().body().toString())
         .doesNotContain(ObjectNames.VOLUME_STATE);
@@ -208,15 +208,17 @@ class VolumeInitPolicyTest {
       List<JsonObject> containers = template(cluster).map("spec").list("initContainers").maps();
       assertThat(containers)
           .extracting(one -> one.text("name").orElse(""))
-          .startsWith("aerospike-init", "aerospike-volumes", "aerospike-wait-volumes");
-      JsonObject preparing = containers.get(1);
+          .startsWith(
+              ObjectNames.AGENT_CONTAINER,
+              "aerospike-init",
+              "aerospike-volumes",
+              "aerospike-wait-volumes");
+      JsonObject preparing = containers.get(2);
       assertThat(preparing.text("securityContext", "runAsUser")).contains("1000");
       assertThat(preparing.toString()).contains("/volumes/data");
       assertThat(preparing.list("volumeDevices").items())
           .hasSize(desired.storage().pvcVolumes().getFirst().isBlock() ? 1 : 0);
-      assertThat(cluster.observed().object(new ObjectRef(ObjectKind.CONFIG_MAP, "demo-0-config")))
-          .hasValueSatisfying(
-              map -> assertThat(map.body().map("data").text("aerospike-volumes.sh")).isPresent());
+      assertThat(preparing.list("command").texts()).endsWith("prepare-volumes");
     }
   }
 

@@ -13,6 +13,7 @@ import io.acko.domain.observation.StartFailures;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.pod.LockResult;
 import io.acko.domain.pod.PodPaths;
+import io.acko.domain.pod.witness.MissedWrites;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,6 +105,18 @@ class SupervisorTest {
       Files.delete(pod.path(MovedAgent.HANG + "watch"));
       await(() -> !marks.isSet(dataFile));
       assertThat(container.log()).containsOnlyOnce("server starts").doesNotContain("server stops");
+    }
+  }
+
+  @Test
+  void rejectedWriteMarksTheServerWithoutAnAgent() throws Exception {
+    port.values.put("namespaces", "other;test");
+    pod.write(MovedAgent.HANG + "watch", "");
+    try (AgentContainer container =
+        start("echo 'WARNING (storage): {test} replica write fail'; " + SERVER)) {
+      container.awaitLog("hangs before watch");
+
+      assertThat(port.changes.take()).isEqualTo(MissedWrites.markCommand("test"));
     }
   }
 

@@ -4,7 +4,7 @@ import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.state.AgentNotes;
-import io.acko.domain.pod.AgentState;
+import io.acko.domain.observation.AgentState;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -42,9 +42,7 @@ public final class AgentStates {
     }
     Optional<Server> server = servers.of(pod).map(PodServers.Running::server);
     AgentState state = new AgentNotes(ports).state(server.isPresent());
-    // The agent ends with its container, and an init container runs it only for a moment.
-    boolean hasAgent =
-        server.map(Server::isRunning).orElse(pod.pod().running() || state.awaited().isPresent());
+    boolean hasAgent = server.map(Server::isRunning).orElse(pod.pod().running());
     return Optional.of(state.response()).filter(_ -> hasAgent);
   }
 }

@@ -8,7 +8,7 @@ import io.acko.adapters.simulation.kubernetes.ObjectStore;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.application.port.pod.PodNetwork;
 import io.acko.domain.aerospike.info.HostAndPort;
-import io.acko.domain.pod.AgentState;
+import io.acko.domain.observation.AgentState;
 import io.acko.domain.pod.InfoReply;
 import io.acko.domain.pod.PodIdentity;
 import io.acko.domain.pod.PortState;

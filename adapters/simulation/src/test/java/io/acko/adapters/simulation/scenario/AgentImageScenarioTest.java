@@ -127,6 +127,24 @@ class AgentImageScenarioTest {
   }
 
   @Test
+  void editOfThePlacementDuringAHibernationNeedsNoImage() {
+    create(SCRIPTS);
+    restartOperatorWith(UNPULLABLE);
+    cluster
+        .edit(spec -> spec.hibernated(true))
+        .await(() -> cluster.pods().isEmpty())
+        .advance(SETTLED);
+
+    cluster.edit(spec -> spec.pullSecret("first")).advance(SETTLED);
+    cluster.edit(spec -> spec.pullSecret("second")).advance(SETTLED);
+    cluster.edit(spec -> spec.hibernated(false)).advance(SETTLED).awaitReady();
+
+    assertThat(imageOf(pod())).isEqualTo(SCRIPTS);
+    assertThat(pod().list("imagePullSecrets").toString()).contains("second");
+    assertThat(cluster.records().lost()).isZero();
+  }
+
+  @Test
   void deletedStatefulSetWithoutAnAgentReturnsOnceTheImageCanBePulled() {
     create(SCRIPTS);
     restartOperatorWith(UNPULLABLE);

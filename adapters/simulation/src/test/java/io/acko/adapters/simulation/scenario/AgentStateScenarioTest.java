@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
-import io.acko.domain.pod.AgentWait;
+import io.acko.domain.observation.AgentWait;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.util.ArrayList;

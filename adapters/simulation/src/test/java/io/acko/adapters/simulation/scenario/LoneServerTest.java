@@ -33,7 +33,10 @@ class LoneServerTest {
 
     cluster.startOperator().advance(A_WHILE);
     assertThat(servers()).as("with the operator").isEqualTo(2);
-    assertThat(cluster.status().toString()).contains("must resolve and reach the heartbeat port");
+    // A simulated pod gets its address only after its init containers, so that agent is not asked.
+    assertThat(cluster.status().toString())
+        .contains(
+            crashes ? "DNS does not resolve " + POD : "must resolve and reach the heartbeat port");
 
     assertThat(cluster.awaitReady().records().lost()).isZero();
   }

@@ -9,7 +9,7 @@ import io.acko.adapters.simulation.api.Deletes;
 import io.acko.adapters.simulation.api.SimulatedCluster;
 import io.acko.adapters.simulation.api.SimulationTest;
 import io.acko.adapters.simulation.api.WhiteBoxCluster;
-import io.acko.domain.pod.AgentWait;
+import io.acko.domain.observation.AgentWait;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.acko.domain.pod;
+package io.acko.domain.observation;
 
 import java.util.Optional;
 import java.util.stream.Stream;

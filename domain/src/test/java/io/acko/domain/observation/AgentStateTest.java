@@ -1,4 +1,4 @@
-package io.acko.domain.pod;
+package io.acko.domain.observation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,6 @@
-package io.acko.domain.pod;
+package io.acko.domain.observation;
 
+import io.acko.domain.aerospike.info.InfoCommands;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonObject;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  */
 public record AgentState(
     String pod, Server server, Optional<AgentWait> awaited, SortedMap<String, String> kept) {
-  public static final String COMMAND = "state";
+  public static final String COMMAND = InfoCommands.AGENT_STATE.text();
 
   /** Limits each text from an agent, because it ends up in the status. */
   private static final int MAX_TEXT_LENGTH = 300;
