@@ -50,6 +50,11 @@ public record AgentState(
     return awaited.filter(wait -> wait.kind() == kind);
   }
 
+  /** Returns why the pod kept the records of an Aerospike namespace, if it did. */
+  public Optional<String> whyKept(String namespace) {
+    return Optional.ofNullable(kept.get(namespace));
+  }
+
   public String response() {
     return JsonPrinter.print(
         JsonObject.build()

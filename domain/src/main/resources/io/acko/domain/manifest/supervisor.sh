@@ -81,13 +81,15 @@ relay_rejections() (
 # With the file of the counts, the next agent knows that it has missed something.
 note_absence() { ! kill -0 "$server" || { true >> __COUNTS_FILE__; store_mark __UNWATCHED__; relay_rejections; }; }
 keep_agent() {
-  trap 'kill -KILL $!; wait; note_absence; exit 0' TERM
+  # An agent that was already late when its server ended may have missed the last events.
+  reported=$SECONDS
+  trap 'kill -KILL $!; wait; note_absence; ((SECONDS - reported < 3)) || store_mark __UNWATCHED__; exit 0' TERM
   while kill -0 "$server"; do
     exec 4< <(exec "$agent" __WATCH__ "${order[@]}" 2>&5)
     # An agent may be slow to start. Once it has reported, a silence ends it.
     patience=__SILENCES_AT_START__
     while ((patience > 0)); do
-      read -r -t __SILENCE_SECONDS__ -u 4 state && { store_mark "$state"; patience=1; continue; }
+      read -r -t __SILENCE_SECONDS__ -u 4 state && { store_mark "$state"; reported=$SECONDS patience=1; continue; }
       (($? > 128 && --patience > 0)) || break
       note_absence
     done

@@ -57,8 +57,8 @@ public final class KeepWitness implements PodTask<Boolean> {
   }
 
   /**
-   * Returns whether the task has brought the notes up to date once. A server that stops responding
-   * later does not change that.
+   * Returns whether the task has brought the notes up to date, and has not failed to write one
+   * since. A server that stops responding does not change that.
    */
   public boolean isWatching() {
     return isWatching;
@@ -89,6 +89,9 @@ public final class KeepWitness implements PodTask<Boolean> {
     }
     if (isSettled) {
       isWatching = true;
+    } else if (namespaces.stream().anyMatch(NamespaceKeeper::isNoteMissing)) {
+      // The mark of an unwatched server has its own block, so it can take the place of the note.
+      isWatching = false;
     }
     note(PersistedKey.TIMEOUT_COUNTS, counts());
     isSettled &= actOnStability(minimum.get());

@@ -45,6 +45,11 @@ final class NamespaceKeeper {
     return lateDeletes.isInQuestion(now);
   }
 
+  /** Returns whether the last change of the note of late deletes has failed, as on a full disk. */
+  boolean isNoteMissing() {
+    return isNoteMissing;
+  }
+
   /** Returns whether nothing is left to do until the server reports something new. */
   boolean isSettled(Duration now) {
     return !isInQuestion(now) && !isNoteMissing;

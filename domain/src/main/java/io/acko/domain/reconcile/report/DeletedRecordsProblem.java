@@ -49,8 +49,7 @@ final class DeletedRecordsProblem {
         .flatMap(
             agent ->
                 report.namespaces().stream()
-                    .filter(agent.kept()::containsKey)
-                    .map(agent.kept()::get)
+                    .flatMap(namespace -> agent.whyKept(namespace).stream())
                     .distinct()
                     .map(why -> ". %s kept its records, because %s".formatted(agent.pod(), why)))
         .collect(Collectors.joining());

@@ -109,6 +109,22 @@ class SupervisorTest {
   }
 
   @Test
+  void dataIsMarkedIfTheServerEndsAfterItsAgentHasFrozen() throws Exception {
+    UnwatchedMarks marks = new UnwatchedMarks(pod.ports());
+    // The last check and the server's shutdown take 4 s, which is less than a silence.
+    try (AgentContainer container = start(SERVER.replace("exit 0", "sleep 2; exit 0"))) {
+      await(() -> Files.exists(Path.of(dataFile + ".acko-unwatched")) && !marks.isSet(dataFile));
+      pod.write(MovedAgent.HANG + "last-check", "");
+      signal(container.jvms().getFirst(), "STOP");
+
+      container.terminate();
+
+      assertThat(container.exitCode()).isZero();
+      assertThat(marks.isSet(dataFile)).isTrue();
+    }
+  }
+
+  @Test
   void rejectedWriteMarksTheServerWithoutAnAgent() throws Exception {
     port.values.put("namespaces", "other;test");
     pod.write(MovedAgent.HANG + "watch", "");

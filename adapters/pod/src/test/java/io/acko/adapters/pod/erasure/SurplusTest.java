@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.acko.adapters.pod.RealPod;
+import io.acko.adapters.pod.agent.Watch;
 import io.acko.application.pod.PodTask;
 import io.acko.application.pod.erasure.DiscardSurplus;
 import io.acko.application.pod.witness.CheckLastDeletes;
@@ -72,6 +73,22 @@ class SurplusTest extends SurplusCases {
 
     assertThat(Files.readString(directory.resolve(WITNESS)).contains("late-deletes"))
         .isEqualTo(isNoted);
+  }
+
+  @Test
+  void agentThatCannotNoteATimeoutDoesNotCountAsWatching() throws Exception {
+    KeepWitness keeper = new KeepWitness(pod.ports());
+    keeper.step();
+    pod.advance(ClusterSighting.CHANGE_WINDOW.plusSeconds(1));
+    keeper.step();
+    assertThat(keeper.isWatching()).isTrue();
+    Files.deleteIfExists(directory.resolve(WITNESS));
+    Files.createDirectory(directory.resolve(WITNESS));
+
+    nodes.getFirst().set("client_delete_timeout=1");
+    keeper.step();
+
+    assertThat(keeper.isWatching()).isFalse();
   }
 
   @Override
