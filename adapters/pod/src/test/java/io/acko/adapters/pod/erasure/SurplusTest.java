@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.acko.adapters.pod.RealPod;
-import io.acko.adapters.pod.agent.Watch;
 import io.acko.application.pod.PodTask;
 import io.acko.application.pod.erasure.DiscardSurplus;
 import io.acko.application.pod.witness.CheckLastDeletes;
