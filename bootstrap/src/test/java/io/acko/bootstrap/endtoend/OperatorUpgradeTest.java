@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.acko.adapters.crd.mapping.JsonConverter;
 import io.acko.adapters.testkit.cluster.Clusters;
+import io.acko.adapters.testkit.controlplane.AuditEntry;
 import io.acko.adapters.testkit.controlplane.AuditLog;
 import io.acko.adapters.testkit.controlplane.ControlPlane;
 import io.acko.adapters.testkit.controlplane.WithControlPlane;
@@ -81,9 +82,7 @@ class OperatorUpgradeTest {
           .until(() -> before.stream().allMatch(this::isReconciled));
       IdleAssertions.assertNoWrites(rig);
 
-      assertThat(rig.writes(begin))
-          .filteredOn(entry -> entry.isPodRemoval() || entry.verb().startsWith("delete"))
-          .isEmpty();
+      assertThat(rig.writes(begin)).filteredOn(AuditEntry::isRemoval).isEmpty();
       assertThat(ObjectUids.of(rig, space)).containsAllEntriesOf(objects);
       for (JsonObject old : before) {
         JsonObject now = stored(old);

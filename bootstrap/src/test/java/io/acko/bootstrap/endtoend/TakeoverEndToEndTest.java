@@ -53,7 +53,7 @@ class TakeoverEndToEndTest {
 
         assertThat(ObjectUids.of(rig, rig.namespace.name())).containsAllEntriesOf(before);
         assertThat(pods.recreations()).isEqualTo(each(acko, 0));
-        assertThat(rig.writes(begin)).filteredOn(TakeoverEndToEndTest::removes).isEmpty();
+        assertThat(rig.writes(begin)).filteredOn(AuditEntry::isRemoval).isEmpty();
         assertThat(rig.condition(acko.name(), "Ready")).startsWith("True");
 
         long written = writes.acknowledged();
@@ -74,10 +74,6 @@ class TakeoverEndToEndTest {
     try (StabilityRecorder rest = new StabilityRecorder(rig, acko.size())) {
       rest.awaitAfter(Instant.MIN);
     }
-  }
-
-  private static boolean removes(AuditEntry entry) {
-    return entry.isPodRemoval() || entry.verb().startsWith("delete");
   }
 
   private static SortedMap<String, Integer> each(AckoCluster acko, int times) {

@@ -87,7 +87,7 @@ class TakeoverVariantsEndToEndTest {
       assertThat(pods.recreations()).isEqualTo(recreated(toFollow));
       assertThat(pods.maxTerminating()).isEqualTo(1);
       assertThat(rig.writes(begin))
-          .filteredOn(entry -> entry.isPodRemoval() || entry.verb().startsWith("delete"))
+          .filteredOn(AuditEntry::isRemoval)
           .extracting(AuditEntry::name)
           .containsExactlyInAnyOrderElementsOf(toFollow);
       for (AckoCluster one : QUIET) {

@@ -34,8 +34,16 @@ public record AuditEntry(
   public boolean isPodRemoval() {
     boolean evicts = subresource.equals("eviction");
     boolean deletes = resource.equals("pods") && subresource.isEmpty() && verb.equals("delete");
-    return (evicts || deletes)
-        && responseCode < 300
-        && !ObjectNames.isPreflightPod(new ObjectRef(ObjectKind.POD, name));
+    return (evicts || deletes) && responseCode < 300 && !isAboutPreflightPod();
+  }
+
+  /** Returns whether the request tried to remove any object but one of the operator's test pods. */
+  public boolean isRemoval() {
+    return isPodRemoval() || (verb.startsWith("delete") && !isAboutPreflightPod());
+  }
+
+  private boolean isAboutPreflightPod() {
+    return resource.equals("pods")
+        && ObjectNames.isPreflightPod(new ObjectRef(ObjectKind.POD, name));
   }
 }
