@@ -6,6 +6,7 @@ import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.AgentState;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
@@ -136,15 +137,30 @@ record ReplicationFactorComparison(ReconcileContext context, ReplicationFactors 
 
   /**
    * Returns whether an unready container may have a server that the new factor would miss. No
-   * server can start with {@link OversizedStorage}, so such a container only waits in its start
-   * script, and it needs the new factor to get further.
+   * server can start with {@link OversizedStorage}, so such a container only waits for its start,
+   * and it needs the new factor to get further.
    */
   private boolean mayRunUnknownServer(ObservedPod pod) {
     String name = pod.name();
     if (running(name).known().isEmpty()) {
-      return !OversizedStorage.now(observed()).includes(name) && !isSilentOrphan(name);
+      return !OversizedStorage.now(observed()).includes(name)
+          && !isSilentOrphan(name)
+          && !takesFactorFromConfigMap(name);
     }
     return pod.terminating() || !isOrphan(name);
+  }
+
+  /**
+   * Returns whether the pod's agent shows that it has no server yet, or that its server waits while
+   * no other one serves. The pod then gets the factor from the ConfigMap, and may need it to go on.
+   */
+  private boolean takesFactorFromConfigMap(String pod) {
+    boolean waitsInOutage =
+        observed().servers().isEmpty() && WaitingServers.isWaiting(observed(), pod);
+    return observed()
+        .agent(pod)
+        .filter(agent -> agent.server() == AgentState.Server.NOT_STARTED || waitsInOutage)
+        .isPresent();
   }
 
   /**
