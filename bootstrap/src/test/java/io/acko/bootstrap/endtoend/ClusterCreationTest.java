@@ -120,8 +120,7 @@ class ClusterCreationTest {
                 .withName("memory-3-0-config")
                 .get()
                 .getData())
-        .containsOnlyKeys(
-            "aerospike.conf", "aerospike-init.sh", "config-hash", "kubernetes-namespace");
+        .containsOnlyKeys("aerospike.conf", "config-hash", "kubernetes-namespace");
     assertThat(
             rig.client
                 .policy()
