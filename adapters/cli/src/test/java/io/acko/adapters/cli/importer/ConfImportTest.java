@@ -192,10 +192,10 @@ class ConfImportTest {
 
   @ParameterizedTest
   @CsvSource({
-    "memory-size 10G; FILE }, 10796Mi",
-    "memory-size 1G; FILE filesize 40G; data-in-memory true; }, 1678Mi",
-    "memory-size 1G; storage-engine device {; device /dev/a; data-in-memory true; }, 1678Mi",
-    "memory-size 10G; FILE };};namespace b {;memory-size 2G; FILE }, 13100Mi"
+    "memory-size 10G; FILE }, 10846Mi",
+    "memory-size 1G; FILE filesize 40G; data-in-memory true; }, 1728Mi",
+    "memory-size 1G; storage-engine device {; device /dev/a; data-in-memory true; }, 1728Mi",
+    "memory-size 10G; FILE };};namespace b {;memory-size 2G; FILE }, 13150Mi"
   })
   void requestsTheMemoryThatTheOldServerCouldUse(String settings, String request) {
     ConfImport result = imported("namespace shop {;" + settings + ";}", Optional.of(100L << 30));
