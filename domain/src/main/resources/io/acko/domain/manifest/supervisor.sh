@@ -80,10 +80,12 @@ relay_rejections() (
 )
 # With the file of the counts, the next agent knows that it has missed something.
 note_absence() { ! kill -0 "$server" || { true >> __COUNTS_FILE__; store_mark __UNWATCHED__; relay_rejections; }; }
+# An agent that was already late when its server ended may have missed the last events.
+# shellcheck disable=SC2317,SC2329 # the trap calls it
+note_delay() { ((SECONDS - reported < 3)) || store_mark __UNWATCHED__; }
 keep_agent() {
-  # An agent that was already late when its server ended may have missed the last events.
   reported=$SECONDS
-  trap 'kill -KILL $!; wait; note_absence; ((SECONDS - reported < 3)) || store_mark __UNWATCHED__; exit 0' TERM
+  trap 'kill -KILL $!; wait; note_absence; note_delay; exit 0' TERM
   while kill -0 "$server"; do
     exec 4< <(exec "$agent" __WATCH__ "${order[@]}" 2>&5)
     # An agent may be slow to start. Once it has reported, a silence ends it.
