@@ -170,13 +170,13 @@ final class OperatorInstance implements ReconcileExecutor, ReconcileListener {
   }
 
   private Duration queued(IoRequest call) {
-    return switch (call) {
-      case IoRequest.ReadNodes(var nodes, var within) ->
-          operator.aerospike().queryDuration(nodes, within);
-      case IoRequest.ReadAgents(var agents, var within) ->
-          operator.aerospike().agentQueryDuration(agents, within);
-      default -> Duration.ZERO;
-    };
+    if (call instanceof IoRequest.ReadNodes(var nodes, var within)) {
+      return operator.aerospike().queryDuration(nodes, within);
+    }
+    if (call instanceof IoRequest.ReadAgents(var agents, var within)) {
+      return operator.aerospike().agentQueryDuration(agents, within);
+    }
+    return Duration.ZERO;
   }
 
   private void deliver(ClusterKey key, SuspendedReconcile reconcileRun, IoResponse response) {
