@@ -40,9 +40,6 @@ public final class SimulatedInitContainers implements InitProcesses {
 
   private static final Duration PAUSE_IN_LONG_WAIT = Duration.ofSeconds(10);
 
-  /** The words before the arguments of an inline script: bash, -c, the script and its name. */
-  private static final int SCRIPT_WORDS = 4;
-
   /** The launcher and its command. */
   private static final int AGENT_WORDS = 2;
 
@@ -138,8 +135,7 @@ public final class SimulatedInitContainers implements InitProcesses {
 
   private static RefillStorage storage(JsonObject container) {
     List<String> command = container.list("command").texts();
-    int first = command.getFirst().equals("bash") ? SCRIPT_WORDS : AGENT_WORDS;
-    return new RefillStorage(command.subList(first, command.size()));
+    return new RefillStorage(command.subList(AGENT_WORDS, command.size()));
   }
 
   /** Each container has its own termination log. */
