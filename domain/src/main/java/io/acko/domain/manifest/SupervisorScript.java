@@ -22,8 +22,11 @@ import java.util.Map;
  * the log on to the server, as the mark of {@link MissedWrites}.
  */
 public final class SupervisorScript {
-  /** The longest time by which the agent delays the server's SIGTERM. */
-  private static final Duration LAST_CHECK_TIMEOUT = Duration.ofSeconds(2);
+  /**
+   * The longest time by which the agent delays the server's SIGTERM. After a check that has not
+   * ended by then, the pod keeps its records, so this leaves time for a JVM with little CPU.
+   */
+  private static final Duration LAST_CHECK_TIMEOUT = Duration.ofSeconds(10);
 
   /** If the agent needs longer to record a shutdown, the next start takes it for a crash. */
   private static final Duration AFTER_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);

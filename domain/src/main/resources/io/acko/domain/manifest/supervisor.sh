@@ -78,28 +78,33 @@ relay_rejections() (
     ! grep -qF -e "{$name}" -e arenax __MISSED_WRITES_FILE__ || info "__MISSED_WRITES_COMMAND__"
   done
 )
-# With the file of the counts, the next agent knows that it has missed something.
-note_absence() { ! kill -0 "$server" || { true >> __COUNTS_FILE__; store_mark __UNWATCHED__; relay_rejections; }; }
+# With the file of the counts, the next agent knows that it has missed something. The relay must not
+# wait for the mark, because a stalled disk causes the rejected writes.
+note_absence() { ! kill -0 "$server" || { true >> __COUNTS_FILE__; (relay_rejections &); store_mark __UNWATCHED__; }; }
 # An agent that was already late when its server ended may have missed the last events.
 # shellcheck disable=SC2317,SC2329 # the trap calls it
 note_delay() { ((SECONDS - reported < 3)) || store_mark __UNWATCHED__; }
 keep_agent() {
   reported=$SECONDS
-  trap 'kill -KILL $!; wait; note_absence; note_delay; exit 0' TERM
+  # A reboot sends SIGTERM to every process. The agent inherits this, and watches until the server ends.
+  trap '' TERM
+  # A killed agent can take long to end, as when it flushes a data file. That is no delay of its reports.
+  trap 'kill -KILL $!; note_absence; note_delay; wait; exit 0' USR1
   while kill -0 "$server"; do
     exec 4< <(exec "$agent" __WATCH__ "${order[@]}" 2>&5)
     # An agent may be slow to start. Once it has reported, a silence ends it.
-    patience=__SILENCES_AT_START__
-    while ((patience > 0)); do
-      read -r -t __SILENCE_SECONDS__ -u 4 state && { store_mark "$state"; reported=$SECONDS patience=1; continue; }
-      (($? > 128 && --patience > 0)) || break
+    silences_left=__SILENCES_AT_START__
+    while true; do
+      read -r -t __SILENCE_SECONDS__ -u 4 state && { store_mark "$state"; reported=$SECONDS silences_left=1; continue; }
+      if (($? <= 128)) || ! kill -0 $!; then break; fi
+      ((--silences_left > 0)) || kill -KILL $!
       note_absence
     done
     kill -KILL $!
     wait $!
     code=$?
     # A server that has responded meanwhile may have accepted writes, so it keeps running.
-    if [[ $code == __START_AGAIN_CODE__ && -e $unanswered ]]; then trap '' TERM; kill -TERM "$server"; exit "$code"; fi
+    if [[ $code == __START_AGAIN_CODE__ && -e $unanswered ]]; then trap '' USR1; kill -TERM "$server"; exit "$code"; fi
     note_absence
     echo "aerospike-start: the agent has ended with the exit code $code, so it starts again"
     sleep 1 &
@@ -124,6 +129,8 @@ stop() {
   is_stopping=1
   [ -n "$server" ] || return 0
   [ -e "$unanswered" ] || ! kill -0 "$server" || run_agent_for __LAST_CHECK_SECONDS__ __LAST_CHECK__
+  # A SIGTERM that has ended the check has reached the server too, as in a reboot.
+  (($? == 0 || $? == 143)) || store_mark __UNWATCHED__
   kill -TERM "$server"
 } 2>/dev/null
 trap stop TERM INT
@@ -138,7 +145,7 @@ keep_agent & keeper=$!
 await_response & asker=$!
 await_end "$server"
 code=$?
-kill "$keeper" "$asker" 2>/dev/null
+{ kill -USR1 "$keeper"; kill "$asker"; } 2>/dev/null
 await_end "$asker"
 await_end "$keeper"
 request=$?

@@ -101,7 +101,9 @@ public final class PrepareServer implements PodTask<StartOrder> {
     files
         .read(PodPaths.OWN_CONF)
         .ifPresent(conf -> files.replace(PodPaths.OWN_CONF, settings.applyTo(conf)));
+    // After a power failure, this file must still end the operator's witness.
     files.write(PersistedKey.CONF_USED.key(), "");
+    files.sync(PersistedKey.CONF_USED.key());
     // The state of the migration agent describes the settings of the last server.
     files.delete(MigrationStateFile.pathIn(ports.pod()));
     return new StartOrder.StartServer(

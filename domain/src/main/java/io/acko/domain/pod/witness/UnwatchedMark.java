@@ -2,6 +2,7 @@ package io.acko.domain.pod.witness;
 
 import io.acko.domain.api.PersistedKey;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Where a pod marks a data file or raw device while no agent watches its server. The witness and
@@ -25,6 +26,12 @@ public record UnwatchedMark(String path, long block) {
   /** An agent counts as frozen after a silence of this length. */
   public static final Duration SILENCE = Duration.ofSeconds(5);
 
+  /**
+   * An agent that still reports has stopped watching once a round has taken this long, as on a
+   * volume that hangs. While its own server is silent, a round ends every five seconds.
+   */
+  private static final Duration LONGEST_ROUND = Duration.ofSeconds(10);
+
   /** On a device, the mark follows the witness in the last page of the header. */
   public static UnwatchedMark of(String dataPath, boolean isDevice) {
     return isDevice
@@ -40,6 +47,16 @@ public record UnwatchedMark(String path, long block) {
   /** Only zeros are no mark. A write to a full disk leaves an empty file, which counts as one. */
   public static boolean isSet(String content) {
     return content.isEmpty() || content.chars().anyMatch(one -> one != 0);
+  }
+
+  /**
+   * Returns whether an agent still watches its server.
+   *
+   * @param lastRound when its last round ended, by its own clock; empty if that left a note
+   *     outdated
+   */
+  public static boolean isWatching(Optional<Duration> lastRound, Duration now) {
+    return lastRound.filter(end -> now.minus(end).compareTo(LONGEST_ROUND) < 0).isPresent();
   }
 
   /** Returns the line with which an agent reports its state. */

@@ -3,6 +3,7 @@ package io.acko.domain.pod.witness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.pod.Responses;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -124,6 +125,15 @@ class WitnessRulesTest {
     assertThat(UnwatchedMark.isSet(UnwatchedMark.report(false) + "\0")).isTrue();
     assertThat(UnwatchedMark.isSet(UnwatchedMark.report(true) + "\0")).isFalse();
     assertThat(UnwatchedMark.isSet("")).isTrue();
+  }
+
+  @Test
+  void agentWhoseRoundHangsForTenSecondsDoesNotWatch() {
+    Optional<Duration> lastRound = Optional.of(Duration.ofSeconds(10));
+
+    assertThat(UnwatchedMark.isWatching(lastRound, Duration.ofSeconds(19))).isTrue();
+    assertThat(UnwatchedMark.isWatching(lastRound, Duration.ofSeconds(20))).isFalse();
+    assertThat(UnwatchedMark.isWatching(Optional.empty(), Duration.ZERO)).isFalse();
   }
 
   @Test

@@ -33,8 +33,7 @@ final class Stop {
   }
 
   static int lastCheck(PodPorts ports) {
-    new CheckLastDeletes(ports).run();
-    return Agent.SUCCEEDED;
+    return new CheckLastDeletes(ports).run() ? Agent.SUCCEEDED : Agent.FAILED;
   }
 
   static int afterShutdown(PodPorts ports, StartOrder.StartServer order)

@@ -11,6 +11,7 @@ import io.acko.domain.pod.AgentCommand;
 import io.acko.domain.pod.start.StartOrder;
 import io.acko.domain.pod.witness.UnwatchedMark;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -22,7 +23,7 @@ final class Watch {
   private final StartOrder.StartServer order;
   private final PrintStream reports;
   private final Jobs jobs;
-  private volatile boolean isWatching;
+  private volatile Optional<Duration> lastRound = Optional.empty();
   private volatile Optional<AwaitResponse.Result> response = Optional.empty();
 
   Watch(PodPorts ports, StartOrder.StartServer order, PrintStream reports) {
@@ -35,6 +36,7 @@ final class Watch {
   int run() throws InterruptedException {
     jobs.keepRunning("response", () -> new AwaitResponse(ports, order).then(this::startJobs));
     while (!response.equals(Optional.of(AwaitResponse.Result.START_AGAIN))) {
+      boolean isWatching = UnwatchedMark.isWatching(lastRound, ports.clock().elapsed());
       reports.println(UnwatchedMark.report(isWatching));
       Thread.sleep(UnwatchedMark.REPORT_PERIOD);
     }
@@ -63,7 +65,10 @@ final class Watch {
         hasSurvived = true;
         return next;
       } finally {
-        isWatching = hasSurvived && keeper.isWatching();
+        lastRound =
+            hasSurvived && keeper.isWatching()
+                ? Optional.of(ports.clock().elapsed())
+                : Optional.empty();
       }
     };
   }

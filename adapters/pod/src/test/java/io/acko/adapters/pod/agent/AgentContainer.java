@@ -81,6 +81,12 @@ final class AgentContainer implements AutoCloseable {
     first.toHandle().destroy();
   }
 
+  /** Sends a SIGTERM to every process, as systemd does in a reboot. */
+  void terminateAll() {
+    first.descendants().toList().forEach(ProcessHandle::destroy);
+    terminate();
+  }
+
   int exitCode() throws InterruptedException {
     return first.waitFor();
   }

@@ -93,7 +93,7 @@ class SupervisorTest {
   void dataIsMarkedUntilAnAgentWatchesAgain(String signal) throws Exception {
     UnwatchedMarks marks = new UnwatchedMarks(pod.ports());
     try (AgentContainer container = start(SERVER)) {
-      await(() -> Files.exists(Path.of(dataFile + ".acko-unwatched")) && !marks.isSet(dataFile));
+      await(this::isWatched);
       pod.write(MovedAgent.HANG + "watch", "");
       ProcessHandle agent = container.jvms().getFirst();
 
@@ -111,10 +111,9 @@ class SupervisorTest {
   @Test
   void dataIsMarkedIfTheServerEndsAfterItsAgentHasFrozen() throws Exception {
     UnwatchedMarks marks = new UnwatchedMarks(pod.ports());
-    // The last check and the server's shutdown take 4 s, which is less than a silence.
-    try (AgentContainer container = start(SERVER.replace("exit 0", "sleep 2; exit 0"))) {
-      await(() -> Files.exists(Path.of(dataFile + ".acko-unwatched")) && !marks.isSet(dataFile));
-      pod.write(MovedAgent.HANG + "last-check", "");
+    // The server's shutdown takes less time than a silence.
+    try (AgentContainer container = start(SERVER.replace("exit 0", "sleep 3; exit 0"))) {
+      await(this::isWatched);
       signal(container.jvms().getFirst(), "STOP");
 
       container.terminate();
@@ -122,6 +121,55 @@ class SupervisorTest {
       assertThat(container.exitCode()).isZero();
       assertThat(marks.isSet(dataFile)).isTrue();
     }
+  }
+
+  @Test
+  void dataIsMarkedWhileTheAgentHangsOnAVolume() throws Exception {
+    try (AgentContainer container = start(SERVER)) {
+      await(this::isWatched);
+      pod.write(MovedAgent.HANG + "write", "");
+
+      port.set("client_delete_timeout=1");
+
+      await(() -> !isWatched());
+      assertThat(container.log()).contains("hangs before write").doesNotContain("agent has ended");
+    }
+  }
+
+  @Test
+  void dataIsMarkedIfTheLastCheckFails() throws Exception {
+    try (AgentContainer container = start(SERVER)) {
+      await(this::isWatched);
+      List<ProcessHandle> watcher = container.jvms();
+      pod.write(MovedAgent.HANG + "last-check", "");
+      container.terminate();
+      container.awaitLog("hangs before last-check");
+
+      container.jvms().stream()
+          .filter(jvm -> !watcher.contains(jvm))
+          .forEach(ProcessHandle::destroyForcibly);
+
+      assertThat(container.exitCode()).isZero();
+      assertThat(isWatched()).isFalse();
+    }
+  }
+
+  @Test
+  void sigtermToEveryProcessLeavesNoMark() throws Exception {
+    String slowServer = SERVER.replace("echo server stops", "trap \"\" TERM; sleep 1");
+    try (AgentContainer container = start(slowServer)) {
+      await(this::isWatched);
+
+      container.terminateAll();
+
+      assertThat(container.exitCode()).isZero();
+      assertThat(isWatched()).as(container.log()).isTrue();
+    }
+  }
+
+  private boolean isWatched() {
+    return Files.exists(Path.of(dataFile + ".acko-unwatched"))
+        && !new UnwatchedMarks(pod.ports()).isSet(dataFile);
   }
 
   @Test

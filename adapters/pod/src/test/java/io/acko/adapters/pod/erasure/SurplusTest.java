@@ -88,6 +88,7 @@ class SurplusTest extends SurplusCases {
     keeper.step();
 
     assertThat(keeper.isWatching()).isFalse();
+    assertThat(new CheckLastDeletes(pod.ports()).run()).isFalse();
   }
 
   @Override
@@ -116,7 +117,7 @@ class SurplusTest extends SurplusCases {
 
   @Override
   void checkLastDeletes() {
-    new CheckLastDeletes(pod.ports()).run();
+    assertThat(new CheckLastDeletes(pod.ports()).run()).isTrue();
   }
 
   /** The short pause before the proof is repeated counts as no round. */
