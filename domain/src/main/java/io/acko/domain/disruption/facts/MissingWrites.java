@@ -82,6 +82,11 @@ public record MissingWrites(SafetyContext context, String namespace) {
         .filter(pod -> listed.contains(pod.uid()) || isOutOfBlocks.test(pod.name()));
   }
 
+  /** Returns whether this pod has marked a rejected write whose loss the user has not accepted. */
+  public boolean areMarkedOn(String pod) {
+    return hasMark(pod) && !context.dataLossOverride().covers(namespace, Loss.UNREPLICATED_WRITES);
+  }
+
   private boolean hasMark(String pod) {
     String set = RunningConfig.namespace(namespace) + "/" + ObservedNamespace.MISSED_WRITES_SET;
     return context

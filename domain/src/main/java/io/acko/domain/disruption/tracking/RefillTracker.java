@@ -1,5 +1,6 @@
 package io.acko.domain.disruption.tracking;
 
+import io.acko.domain.disruption.facts.MissingWrites;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeNodeInfo;
@@ -247,6 +248,11 @@ public final class RefillTracker {
           .map(size -> size < refill.peers().size())
           .is(true)) {
         return Optional.of("another Aerospike node has left the cluster");
+      }
+      // The old pod still took writes after the checks of its restart.
+      if (refill.plan().namespaces().stream()
+          .anyMatch(namespace -> new MissingWrites(context, namespace).areMarkedOn(name))) {
+        return Optional.of(name + " may have missed writes");
       }
     }
     return Optional.empty();

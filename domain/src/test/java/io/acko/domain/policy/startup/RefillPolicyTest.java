@@ -102,6 +102,17 @@ class RefillPolicyTest {
   }
 
   @Test
+  void abandonsWhenAPeerHasMissedAWriteWhileTheOldPodStopped() {
+    restart();
+    cluster.pod(PEER).responses().set("sets/test", "ns=test:set=acko-missed-writes:objects=0;");
+    cluster.reconcile();
+
+    assertThat(refill().stage()).isEqualTo(Refill.Stage.ABANDONED);
+    assertThat(refill().cause()).isEqualTo(PEER + " may have missed writes");
+    assertThat(commands()).containsExactly("keep");
+  }
+
+  @Test
   void abandonsWhenOnlyTheUptimeShowsARestart() {
     restart();
     cluster.reconcile();
