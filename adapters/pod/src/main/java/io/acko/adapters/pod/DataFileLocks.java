@@ -50,6 +50,7 @@ final class DataFileLocks {
       return new LockResult.Held();
     }
     Optional.ofNullable(held.remove(path)).ifPresent(NativeFile::close);
+    NativeFile.load();
     Attempt attempt =
         TimedCall.run(
             () -> take(path),

@@ -48,6 +48,11 @@ final class NativeFile implements AutoCloseable {
     this.descriptor = descriptor;
   }
 
+  /**
+   * Links the system calls. With little CPU that takes seconds, which no time limit should count.
+   */
+  static void load() {}
+
   /** Opens an existing file for reading and writing. No child process inherits it. */
   static NativeFile open(Path path) throws IOException {
     try (Arena arena = Arena.ofConfined()) {
