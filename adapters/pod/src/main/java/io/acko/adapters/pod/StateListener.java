@@ -54,8 +54,14 @@ public final class StateListener implements AutoCloseable {
 
   /** Serves callers until the listener is closed, or can accept no connection. */
   public void serve() throws IOException {
-    while (!socket.isClosed()) {
-      respond(socket.accept());
+    try {
+      while (true) {
+        respond(socket.accept());
+      }
+    } catch (IOException failure) {
+      if (!socket.isClosed()) {
+        throw failure;
+      }
     }
   }
 
@@ -75,7 +81,11 @@ public final class StateListener implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
-    socket.close();
+  public void close() {
+    try {
+      socket.close();
+    } catch (IOException _) {
+      // The port is free at the latest when the process ends.
+    }
   }
 }

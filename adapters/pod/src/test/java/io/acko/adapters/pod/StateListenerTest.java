@@ -10,6 +10,7 @@ import io.acko.domain.observation.AgentState;
 import io.acko.domain.pod.InfoReply;
 import io.acko.domain.pod.PodIdentity;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,14 +39,14 @@ class StateListenerTest {
             () -> {
               try {
                 listener.serve();
-              } catch (IOException _) {
-                // The test has closed the port.
+              } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
               }
             });
   }
 
   @AfterEach
-  void close() throws IOException {
+  void close() {
     listener.close();
   }
 

@@ -27,7 +27,11 @@ final class StatePort {
     AgentNotes notes = new AgentNotes(ports);
     try (StateListener listener =
         StateListener.open(new InetSocketAddress(port), () -> notes.state(hasServer))) {
+      // At its end, a JVM waits 300 ms for a thread that still listens.
+      Runtime.getRuntime().addShutdownHook(new Thread(listener::close));
       listener.serve();
+    } catch (IllegalStateException _) {
+      // The JVM has begun to end.
     } catch (IOException failure) {
       ports.log().say(Agent.LOG_PREFIX + "reports no state on port " + port + ": " + failure);
     }
