@@ -46,6 +46,9 @@ final class ClusterUnderTest implements AutoCloseable {
   private static final String SMALL =
       "podSpec: {aerospikeContainer: {resources: {requests: {cpu: 100m, memory: 256Mi}}}}";
 
+  private static final String READ_ONLY_ROOT =
+      "podSpec: {aerospikeContainer: {securityContext: {readOnlyRootFilesystem: true}}}";
+
   /** Images before 8.1.2, which do not have the sample's {@code cgroup-mem-tracking}. */
   private static final String BEFORE_CGROUP_TRACKING = ".*:(ce-)?8\\.(0|1\\.[01])\\b.*";
 
@@ -70,6 +73,7 @@ final class ClusterUnderTest implements AutoCloseable {
         Serialization.unmarshal(Installation.read(SAMPLE), GenericKubernetesResource.class);
     cluster.getMetadata().setName(NAME);
     mergeSpec(cluster, SMALL);
+    mergeSpec(cluster, READ_ONLY_ROOT);
     Optional.ofNullable(System.getProperty("e2e.server-image"))
         .ifPresent(image -> mergeSpec(cluster, "image: " + image));
     if (cluster.<String>get("spec", "image").matches(BEFORE_CGROUP_TRACKING)) {
@@ -86,8 +90,9 @@ final class ClusterUnderTest implements AutoCloseable {
     records = Optional.of(new Records(this::readyIps));
   }
 
-  /** Only creates the sample with this patch. */
+  /** Only creates the sample with this patch, under the restricted Pod Security Standard. */
   void create(String patch) {
+    enforceRestrictedPodSecurity();
     GenericKubernetesResource cluster = sample();
     if (installation.connectsDirectly()) {
       mergeSpec(

@@ -15,7 +15,6 @@ class MonitoringE2E {
   /** Runs the default exporter image in a pod that passes the restricted Pod Security Standard. */
   @Test
   void exporterServesTheMetricsThatTheAlertsUse(ClusterUnderTest cluster) {
-    cluster.enforceRestrictedPodSecurity();
     cluster.start(
         """
         size: 2
