@@ -24,9 +24,11 @@ import java.util.Map;
 public final class SupervisorScript {
   /**
    * The longest time by which the agent delays the server's SIGTERM. After a check that has not
-   * ended by then, the pod keeps its records, so this leaves time for a JVM with little CPU.
+   * ended by then, the pod keeps its records, so this leaves time for a JVM with little CPU. It
+   * must also fit into a short grace period, or the server is killed before it has flushed its
+   * writes.
    */
-  private static final Duration LAST_CHECK_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration LAST_CHECK_TIMEOUT = Duration.ofSeconds(5);
 
   /** If the agent needs longer to record a shutdown, the next start takes it for a crash. */
   private static final Duration AFTER_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);

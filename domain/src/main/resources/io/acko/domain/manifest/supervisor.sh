@@ -62,13 +62,21 @@ run_agent_for() { timeout -s KILL "$1" "$agent" "${@:2}" 2>&1; } 2>/dev/null
 mark=unknown
 store_mark() {
   [[ $1 != "$mark" && ! -e $unanswered ]] || return 0
-  mark=$1
+  mark=unknown
+  if write_marks "$1"; then mark=$1; fi
+}
+# The writes run side by side, so that a stalled volume does not keep the mark from the others.
+write_marks() (
+  writers=() failed=0
   for line in "${order[@]:3}"; do
     [[ $line =~ ^__MARK_LINE__\ ([0-9]+)\ (.+)$ ]] || continue
     printf '%s\0' "$1" | dd of="${BASH_REMATCH[2]}" seek="${BASH_REMATCH[1]}" bs=__MARK_BYTES__ \
-      iflag=fullblock conv=sync,notrunc,fsync status=none || mark=unknown
+      iflag=fullblock conv=sync,notrunc,fsync status=none &
+    writers+=($!)
   done
-}
+  for writer in "${writers[@]}"; do wait "$writer" || failed=1; done
+  exit "$failed"
+)
 # The other pods cannot see that no agent watches, so they must learn of a rejected write without one.
 relay_rejections() (
   [ -s __MISSED_WRITES_FILE__ ] && exec 3<>"/dev/tcp/127.0.0.1/$__SERVICE_PORT_VARIABLE__" || exit
@@ -82,7 +90,6 @@ relay_rejections() (
 # wait for the mark, because a stalled disk causes the rejected writes.
 note_absence() { ! kill -0 "$server" || { true >> __COUNTS_FILE__; (relay_rejections &); store_mark __UNWATCHED__; }; }
 # An agent that was already late when its server ended may have missed the last events.
-# shellcheck disable=SC2317,SC2329 # the trap calls it
 note_delay() { ((SECONDS - reported < 3)) || store_mark __UNWATCHED__; }
 keep_agent() {
   reported=$SECONDS
@@ -110,6 +117,7 @@ keep_agent() {
     sleep 1 &
     wait $!
   done
+  note_delay
 } 5>&1 2>/dev/null
 # The liveness probe spares the server while the file exists, so its removal must not depend on the
 # agent. The request waits until the server responds or ends. A closed connection is a response.
@@ -123,15 +131,18 @@ await_response() {
 # await_end PID: returns its exit code. A trapped signal interrupts wait.
 await_end() { while kill -0 "$1"; do wait "$1"; done; wait "$1"; } 2>/dev/null
 
-server='' is_stopping=''
+server='' is_stopping='' is_checking=''
 # shellcheck disable=SC2317,SC2329 # the trap calls it
 stop() {
   is_stopping=1
-  [ -n "$server" ] || return 0
+  [[ $server && ! $is_checking ]] || return 0
+  is_checking=1
   [ -e "$unanswered" ] || ! kill -0 "$server" || run_agent_for __LAST_CHECK_SECONDS__ __LAST_CHECK__
-  # A SIGTERM that has ended the check has reached the server too, as in a reboot.
-  (($? == 0 || $? == 143)) || store_mark __UNWATCHED__
+  local result=$?
   kill -TERM "$server"
+  is_checking=
+  # A SIGTERM that has ended the check has reached the server too, as in a reboot.
+  ((result == 0 || result == 143)) || store_mark __UNWATCHED__
 } 2>/dev/null
 trap stop TERM INT
 trap 'kill -HUP "$server"' HUP

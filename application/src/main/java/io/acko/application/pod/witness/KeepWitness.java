@@ -7,6 +7,7 @@ import io.acko.domain.aerospike.info.InfoFields;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.pod.InfoReply;
 import io.acko.domain.pod.witness.ClusterSighting;
+import io.acko.domain.pod.witness.UnwatchedMark;
 import io.acko.domain.pod.witness.WitnessAttempts;
 import java.time.Duration;
 import java.util.List;
@@ -57,8 +58,8 @@ public final class KeepWitness implements PodTask<Boolean> {
   }
 
   /**
-   * Returns whether the task has brought the notes up to date, and has not failed to write one
-   * since. A server that stops responding does not change that.
+   * Returns whether the task has brought the notes up to date, and has neither hung nor failed to
+   * write one since. A server that stops responding does not change that.
    */
   public boolean isWatching() {
     return isWatching;
@@ -69,6 +70,18 @@ public final class KeepWitness implements PodTask<Boolean> {
     if (namespaces.isEmpty()) {
       return new Done<>(true);
     }
+    Duration start = ports.clock().elapsed();
+    Next<Boolean> next = round();
+    if (UnwatchedMark.hasHung(start, ports.clock().elapsed())) {
+      // What the round has read is outdated, so only a new, complete one counts.
+      isWatching = false;
+      namespaces.forEach(NamespaceKeeper::onGap);
+      return new Wait<>(PERIOD);
+    }
+    return next;
+  }
+
+  private Next<Boolean> round() {
     flushIfDue();
     Optional<Integer> minimum =
         server

@@ -78,6 +78,11 @@ final class NamespaceKeeper {
     return couldWriteAlone && !canWriteAlone;
   }
 
+  /** Takes a time in which the server was not watched. */
+  void onGap() {
+    followsGap = true;
+  }
+
   void onAllMembersResponded() {
     lateDeletes = lateDeletes.afterAllMembersResponded();
   }

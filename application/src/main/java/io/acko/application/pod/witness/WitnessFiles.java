@@ -48,7 +48,12 @@ public final class WitnessFiles {
     return switch (change) {
       case NoteChange.First(StoredWitness witness) ->
           store(namespace, List.of(paths.getFirst()), witness);
-      case NoteChange.Each(StoredWitness witness) -> store(namespace, paths, witness);
+      // A kill while a note of late deletes is written again would leave an empty file.
+      case NoteChange.Each(StoredWitness witness) ->
+          store(
+              namespace,
+              paths.stream().filter(path -> !read(path).notesLateDeletes()).toList(),
+              witness);
       case NoteChange.OnlyFirst(StoredWitness witness) ->
           store(namespace, paths.subList(1, paths.size()), StoredWitness.NONE)
               && store(namespace, List.of(paths.getFirst()), witness);

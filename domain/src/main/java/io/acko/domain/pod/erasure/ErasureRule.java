@@ -109,7 +109,7 @@ public final class ErasureRule {
     if (!mayBeDamaged && !header.isOf(candidate.namespace())) {
       return Optional.of(file.path() + " belongs to another namespace");
     }
-    // No server can load the records of a broken pod, so to keep them would protect nothing.
+    // The user has asked for a repair because the server does not start from these files.
     return switch (origin instanceof Origin.Repair ? Doubt.NONE : candidate.doubt()) {
       case NONE -> Optional.empty();
       case LATE_DELETE -> Optional.of(LATE_DELETE);

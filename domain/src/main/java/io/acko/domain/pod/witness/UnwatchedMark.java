@@ -56,7 +56,12 @@ public record UnwatchedMark(String path, long block) {
    *     outdated
    */
   public static boolean isWatching(Optional<Duration> lastRound, Duration now) {
-    return lastRound.filter(end -> now.minus(end).compareTo(LONGEST_ROUND) < 0).isPresent();
+    return lastRound.filter(end -> !hasHung(end, now)).isPresent();
+  }
+
+  /** Returns whether a round that began at {@code start} takes so long that it misses events. */
+  public static boolean hasHung(Duration start, Duration now) {
+    return now.minus(start).compareTo(LONGEST_ROUND) >= 0;
   }
 
   /** Returns the line with which an agent reports its state. */

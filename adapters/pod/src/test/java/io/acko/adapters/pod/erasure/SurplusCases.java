@@ -45,7 +45,7 @@ abstract class SurplusCases {
 
   private static final String DATA = data("test", "A0");
 
-  private static final String WITHOUT_POD =
+  static final String WITHOUT_POD =
       "cluster_size=2;ns_cluster_size=2;cluster_key=B0;cluster_generation=8;migrate_fresh_partitions=0";
 
   private static final long BLOCK_SIZE = 8 << 20;

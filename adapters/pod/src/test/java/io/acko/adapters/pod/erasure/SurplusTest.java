@@ -91,6 +91,35 @@ class SurplusTest extends SurplusCases {
     assertThat(new CheckLastDeletes(pod.ports()).run()).isFalse();
   }
 
+  @Test
+  void roundThatHangsDoesNotCountAsWatchingAndExcusesNoTimeout() throws Exception {
+    KeepWitness keeper = new KeepWitness(pod.ports());
+    pod.beforeChange(_ -> pod.advance(Duration.ofSeconds(10)));
+    keeper.step();
+    assertThat(keeper.isWatching()).isFalse();
+    pod.beforeChange(_ -> {});
+
+    nodes.forEach(node -> node.set(WITHOUT_POD));
+    nodes.getFirst().set("client_delete_timeout=1");
+    keeper.step();
+
+    assertThat(keeper.isWatching()).isTrue();
+    assertThat(directory.resolve(WITNESS)).content().contains("late-deletes");
+  }
+
+  @Test
+  void lastCheckLeavesAStoredNoteAlone() throws Exception {
+    nodes.getFirst().set("client_delete_timeout=1");
+    checkLastDeletes();
+    List<String> changes = new ArrayList<>();
+    pod.beforeChange(changes::add);
+
+    checkLastDeletes();
+
+    assertThat(changes).isEmpty();
+    assertThat(directory.resolve(WITNESS)).content().contains("late-deletes");
+  }
+
   @Override
   Watch startWatch() {
     return new SteppedWatch();
