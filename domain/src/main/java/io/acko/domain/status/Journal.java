@@ -1,5 +1,6 @@
 package io.acko.domain.status;
 
+import io.acko.domain.spec.Uid;
 import io.acko.domain.status.Disruption.Stage;
 import java.util.List;
 import java.util.Optional;
@@ -68,6 +69,14 @@ public record Journal(List<Disruption> entries) {
         .anyMatch(
             entry ->
                 entry.type() instanceof DisruptionType.Restart && entry.pods().containsKey(pod));
+  }
+
+  /** Returns whether a repair has replaced, or is to replace, the pod with this UID. */
+  public boolean repairs(Uid pod) {
+    return entries.stream()
+        .anyMatch(
+            entry ->
+                entry.type() instanceof DisruptionType.Repair && entry.pods().containsValue(pod));
   }
 
   /**

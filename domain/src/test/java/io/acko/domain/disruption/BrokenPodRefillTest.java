@@ -12,11 +12,14 @@ import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.tracking.DisruptionStateTracker;
 import io.acko.domain.observation.PodProblem;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.state.topology.OperationProgress;
+import io.acko.domain.status.Refill;
 import io.acko.domain.status.RefillPlan;
 import io.acko.domain.status.RestartReason;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,6 +103,29 @@ class BrokenPodRefillTest {
             .withDisruption(state -> state.withOutOfBlocks(new TreeMap<>(listed))));
 
     assertThat(blockers()).containsExactly(SafetyCheck.OTHERS_HOLD_RECORDS);
+  }
+
+  @Test
+  void goesOnWithTheOfferedConsentAlthoughAnotherNodeHasMissedWrites() {
+    cluster.pod(PEER).responses().set("sets/test", "ns=test:set=acko-missed-writes:objects=0;");
+    assertThat(blockers()).containsExactly(SafetyCheck.OTHERS_HOLD_RECORDS);
+    cluster.accept(Loss.onlyOn(List.of(POD)), "test");
+    for (int i = 0;
+        cluster.reconcile().plan().steps().stream().noneMatch(WriteStep::removesPod);
+        i++) {
+      assertThat(i).as("%s", cluster.status().phaseReason()).isLessThan(20);
+      cluster.later(Duration.ofSeconds(3));
+    }
+
+    cluster
+        .addPod(POD, 0, "B0B")
+        .server(ServerContainerState.ABSENT)
+        .refill("", Optional.empty())
+        .unreachable();
+    cluster.reconcile();
+
+    assertThat(cluster.operatorState().disruption().refill().orElseThrow().stage())
+        .isEqualTo(Refill.Stage.PENDING);
   }
 
   @Test

@@ -181,7 +181,10 @@ public final class RefillTracker {
     }
     Refill refill = stored.replacement().equals(uid) ? stored : stored.withReplacement(uid);
     Optional<String> cause =
-        living.flatMap(RefillTracker::whyKept).or(() -> blocker(refill, context));
+        living
+            .flatMap(RefillTracker::whyKept)
+            .or(() -> blocker(refill, context))
+            .or(() -> missedWrites(refill, state, context));
     if (cause.isPresent()) {
       return refill.abandoned(cause.get());
     }
@@ -210,6 +213,22 @@ public final class RefillTracker {
       return Optional.of("the new pod has no init container " + ObjectNames.REFILL_CONTAINER);
     }
     return pod.refill().get().report().map(why -> why.isBlank() ? "the pod has started" : why);
+  }
+
+  /**
+   * The old pod still takes writes after the checks of its restart, and a peer can reject their
+   * replicas. The server of a repaired pod was already down at its checks.
+   */
+  private static Optional<String> missedWrites(
+      Refill refill, DisruptionState state, SafetyContext context) {
+    if (state.journal().repairs(refill.previous())) {
+      return Optional.empty();
+    }
+    return refill.plan().namespaces().stream()
+        .map(namespace -> new MissingWrites(context, namespace))
+        .flatMap(writes -> refill.peers().keySet().stream().filter(writes::areMarkedOn))
+        .findFirst()
+        .map(peer -> peer + " may have missed writes");
   }
 
   /**
@@ -248,11 +267,6 @@ public final class RefillTracker {
           .map(size -> size < refill.peers().size())
           .is(true)) {
         return Optional.of("another Aerospike node has left the cluster");
-      }
-      // The old pod still took writes after the checks of its restart.
-      if (refill.plan().namespaces().stream()
-          .anyMatch(namespace -> new MissingWrites(context, namespace).areMarkedOn(name))) {
-        return Optional.of(name + " may have missed writes");
       }
     }
     return Optional.empty();

@@ -15,7 +15,6 @@ import io.acko.domain.policy.ReconcileContext;
 import io.acko.domain.policy.ReconcilePolicy;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.status.DisruptionState;
-import io.acko.domain.status.DisruptionType;
 import io.acko.domain.status.PersistedOperatorState;
 import io.acko.domain.status.Refill;
 import java.util.ArrayList;
@@ -146,10 +145,7 @@ public final class RefillPolicy implements ReconcilePolicy {
    * for it, and the header may be damaged.
    */
   private static String leftCluster(DisruptionState state, Refill refill) {
-    boolean isRepair =
-        state.journal().entries().stream()
-            .filter(entry -> entry.pods().containsValue(refill.previous()))
-            .anyMatch(entry -> entry.type() instanceof DisruptionType.Repair);
+    boolean isRepair = state.journal().repairs(refill.previous());
     return isRepair ? "" : "\n" + state.lastStable().map(one -> one.clusterKey()).orElse("0");
   }
 
