@@ -48,16 +48,23 @@ public final class WitnessFiles {
     return switch (change) {
       case NoteChange.First(StoredWitness witness) ->
           store(namespace, List.of(paths.getFirst()), witness);
-      // A kill while a note of late deletes is written again would leave an empty file.
-      case NoteChange.Each(StoredWitness witness) ->
-          store(
-              namespace,
-              paths.stream().filter(path -> !read(path).notesLateDeletes()).toList(),
-              witness);
+      case NoteChange.Each(StoredWitness note) -> storeWhereMissing(namespace, note);
       case NoteChange.OnlyFirst(StoredWitness witness) ->
           store(namespace, paths.subList(1, paths.size()), StoredWitness.NONE)
               && store(namespace, List.of(paths.getFirst()), witness);
     };
+  }
+
+  /** A kill while a stored note is written again would leave an empty file. */
+  private boolean storeWhereMissing(StoredNamespace namespace, StoredWitness note) {
+    boolean isStored = true;
+    for (String path : namespace.paths()) {
+      isStored &=
+          !isDevice(path) && read(path).notesLateDeletes()
+              ? ports.files().sync(path + SUFFIX)
+              : store(namespace, List.of(path), note);
+    }
+    return isStored;
   }
 
   private boolean store(StoredNamespace namespace, List<String> paths, StoredWitness witness) {

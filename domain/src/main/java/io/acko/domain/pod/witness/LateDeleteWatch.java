@@ -70,7 +70,9 @@ public record LateDeleteWatch(
    * time a delete was late, so no change of the cluster excuses it, and none withdraws the note.
    */
   public Step afterGap(String pod, InfoFields fields, StoredNotes notes, Duration now) {
-    LateDeleteWatch wary = from(counts.withRecentDeletingWrites(now));
+    LateDeleteWatch wary =
+        new LateDeleteWatch(
+            counts.withRecentDeletingWrites(now), Optional.empty(), keepsNote, true);
     Step step = wary.onResponse(pod, fields, notes, ClusterSighting.NONE, now);
     return new Step(step.next().withSuspicion(Optional.empty()), step.change());
   }

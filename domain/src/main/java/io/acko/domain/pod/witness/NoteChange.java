@@ -5,7 +5,7 @@ public sealed interface NoteChange {
   /** Replaces the witness of the first file. */
   record First(StoredWitness witness) implements NoteChange {}
 
-  /** Replaces the witness of every file. */
+  /** Gives every file this note of late deletes, unless it has one. */
   record Each(StoredWitness witness) implements NoteChange {}
 
   /** Removes the witnesses of the other files, and then replaces that of the first. */

@@ -148,6 +148,20 @@ class LateDeleteWatchTest {
   }
 
   @Test
+  void noteThatCouldNotBeWrittenIsStillDueAfterAGap() {
+    LateDeleteWatch.Step step =
+        suspicious()
+            .afterGap(
+                POD,
+                Responses.fields("client_delete_timeout=1"),
+                Responses.notes(WITNESS),
+                at(220));
+
+    assertThat(step.change()).isPresent();
+    assertThat(step.next().keepsNote()).isTrue();
+  }
+
+  @Test
   void serverWithoutAClusterKeepsItsLastOne() {
     assertThat(CLUSTER.lost(at(150)))
         .isEqualTo(new ClusterSighting(Optional.of("A0"), 3, Optional.of(at(150))));
