@@ -60,7 +60,7 @@ public final class WitnessFiles {
     boolean isStored = true;
     for (String path : namespace.paths()) {
       isStored &=
-          !isDevice(path) && read(path).notesLateDeletes()
+          (!isDevice(path) && read(path).notesLateDeletes())
               ? ports.files().sync(path + SUFFIX)
               : store(namespace, List.of(path), note);
     }
