@@ -87,21 +87,26 @@ public final class RunRefill implements PodTask<InitResult> {
     if (command instanceof RefillCommand.Authorization authorization) {
       for (String peer : authorization.peers()) {
         PeerView.address(peer)
-            .flatMap(address -> ask(address, authorization.stabilityQuery()))
+            .flatMap(address -> ask(address, authorization))
             .ifPresent(view -> views.put(peer, view));
       }
     }
     return views;
   }
 
-  private Optional<PeerView> ask(HostAndPort peer, String stabilityQuery) {
+  private Optional<PeerView> ask(HostAndPort peer, RefillCommand.Authorization authorization) {
     Duration deadline = ports.clock().elapsed().plus(PeerView.TIMEOUT);
     try (PodNetwork.Connection connection = ports.network().connect(peer, PeerView.TIMEOUT)) {
       InfoReply statistics = connection.ask("statistics", timeUntil(deadline));
-      return statistics
-          .text()
-          .flatMap(
-              _ -> PeerView.of(statistics, connection.ask(stabilityQuery, timeUntil(deadline))));
+      if (statistics.text().isEmpty()) {
+        return Optional.empty();
+      }
+      InfoReply stability = connection.ask(authorization.stabilityQuery(), timeUntil(deadline));
+      List<InfoReply> namespaces =
+          authorization.namespaces().stream()
+              .map(name -> connection.ask("namespace/" + name, timeUntil(deadline)))
+              .toList();
+      return PeerView.of(statistics, stability, namespaces);
     }
   }
 

@@ -82,9 +82,10 @@ public record MissingWrites(SafetyContext context, String namespace) {
         .filter(pod -> listed.contains(pod.uid()) || isOutOfBlocks.test(pod.name()));
   }
 
-  /** Returns whether this pod has marked a rejected write whose loss the user has not accepted. */
-  public boolean areMarkedOn(String pod) {
-    return hasMark(pod) && !context.dataLossOverride().covers(namespace, Loss.UNREPLICATED_WRITES);
+  /** Returns whether this pod may have rejected a write whose loss the user has not accepted. */
+  public boolean arePossibleOn(String pod) {
+    return podsOutOfBlocks().anyMatch(one -> one.name().equals(pod))
+        && !context.dataLossOverride().covers(namespace, Loss.UNREPLICATED_WRITES);
   }
 
   private boolean hasMark(String pod) {

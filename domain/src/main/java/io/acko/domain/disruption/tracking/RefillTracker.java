@@ -226,7 +226,7 @@ public final class RefillTracker {
     }
     return refill.plan().namespaces().stream()
         .map(namespace -> new MissingWrites(context, namespace))
-        .flatMap(writes -> refill.peers().keySet().stream().filter(writes::areMarkedOn))
+        .flatMap(writes -> refill.peers().keySet().stream().filter(writes::arePossibleOn))
         .findFirst()
         .map(peer -> peer + " may have missed writes");
   }

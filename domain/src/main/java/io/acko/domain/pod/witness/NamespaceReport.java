@@ -89,7 +89,7 @@ public record NamespaceReport(
   }
 
   /** With {@code migrate-skip-unreadable}, migrations end although records were not copied. */
-  private static boolean hasSkippedRecords(InfoFields fields) {
+  public static boolean hasSkippedRecords(InfoFields fields) {
     return fields.count("migrate_records_unreadable").known().orElse(0L) > 0;
   }
 

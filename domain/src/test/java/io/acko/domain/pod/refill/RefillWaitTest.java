@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class RefillWaitTest {
   private static final RefillCommand ABSENT = new RefillCommand.Absent();
   private static final RefillCommand AUTHORIZED = RefillCommand.parse("refill B0B false t a:1 b:1");
-  private static final PeerView STABLE = new PeerView(2, "B0B", "B0B");
+  private static final PeerView STABLE = new PeerView(2, "B0B", "B0B", false);
   private static final RefillWait WAIT = new RefillWait(at(10), at(20));
   private static final RefillWait.Keep EXPIRED =
       new RefillWait.Keep("the pod received no valid authorization within 300 s");
@@ -46,7 +46,9 @@ class RefillWaitTest {
 
   @Test
   void smallerClusterEndsTheWaitEvenIfAnotherPeerIsSilent() {
-    assertThat(WAIT.decide(AUTHORIZED, true, Map.of("b:1", new PeerView(1, "B0B", "B0B")), at(21)))
+    assertThat(
+            WAIT.decide(
+                AUTHORIZED, true, Map.of("b:1", new PeerView(1, "B0B", "B0B", false)), at(21)))
         .isEqualTo(new RefillWait.Keep("another Aerospike node has left the cluster"));
   }
 
@@ -62,7 +64,7 @@ class RefillWaitTest {
 
   @Test
   void changedClusterWaitsForANewAuthorization() {
-    PeerView changed = new PeerView(3, "C0C", "B0B");
+    PeerView changed = new PeerView(3, "C0C", "B0B", false);
 
     assertThat(withSecond(changed, 309))
         .isEqualTo(
@@ -73,8 +75,22 @@ class RefillWaitTest {
   }
 
   @Test
+  void skippedRecordsEndAPlannedRefillButNoRepair() {
+    RefillCommand planned = RefillCommand.parse("refill B0B false t a:1 b:1\nA0A");
+    PeerView skipping = new PeerView(2, "B0B", "B0B", true);
+
+    assertThat(WAIT.decide(planned, true, Map.of("a:1", STABLE, "b:1", skipping), at(21)))
+        .isEqualTo(
+            new RefillWait.Keep(
+                "a migration of another Aerospike node has skipped unreadable records"));
+    assertThat(WAIT.decide(planned, true, Map.of("a:1", STABLE, "b:1", STABLE), at(21)))
+        .isInstanceOf(RefillWait.Empty.class);
+    assertThat(withSecond(skipping, 21)).isInstanceOf(RefillWait.Empty.class);
+  }
+
+  @Test
   void migrationsHaveNoTimeLimit() {
-    assertThat(withSecond(new PeerView(2, "B0B", "ERROR::unstable cluster"), 1000))
+    assertThat(withSecond(new PeerView(2, "B0B", "ERROR::unstable cluster", false), 1000))
         .isEqualTo(
             new RefillWait.Continue(
                 new RefillWait(at(1000), at(1000)),

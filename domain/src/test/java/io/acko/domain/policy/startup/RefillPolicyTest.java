@@ -113,6 +113,20 @@ class RefillPolicyTest {
   }
 
   @Test
+  void abandonsWhenAPeerWithoutAnAgentHasRunOutOfBlocks() {
+    cluster.withPvcs().reconcile();
+    fillNodes();
+    cluster.withSpec(TestCluster.changed(REFILL)).accept(Loss.CRASH_DURING_REFILL, "test");
+    awaitRestart();
+    cluster.pod(PEER).responses().set("namespace/test/storage-engine.file[0]", "/data/a");
+    cluster.pod(PEER).responses().set("namespace/test/storage-engine.file[0].free_wblocks", "8");
+    cluster.reconcile();
+
+    assertThat(refill().cause()).isEqualTo(PEER + " may have missed writes");
+    assertThat(commands()).containsExactly("keep");
+  }
+
+  @Test
   void abandonsWhenOnlyTheUptimeShowsARestart() {
     restart();
     cluster.reconcile();

@@ -70,6 +70,7 @@ abstract class RefillCases {
     private volatile int size = 2;
     private volatile String key = "B0B";
     private volatile boolean migrating;
+    private volatile int unreadable;
 
     Node() throws IOException {
       Thread.ofVirtual().start(this::serve);
@@ -92,6 +93,9 @@ abstract class RefillCases {
     private String respond(String request) {
       if (request.equals("statistics")) {
         return "cluster_size=" + size + ";cluster_key=" + key + ";uptime=9";
+      }
+      if (request.startsWith("namespace/")) {
+        return "objects=5;migrate_records_unreadable=" + unreadable;
       }
       boolean stable =
           request.contains("size=" + size + ";") && (!migrating || request.endsWith("=true"));
@@ -154,6 +158,15 @@ abstract class RefillCases {
 
     assertThat(run()).isEqualTo(report);
     assertThat(Files.size(directory.resolve("test.dat")) == 0).isEqualTo(report.equals("emptied"));
+  }
+
+  @Test
+  void plannedRefillKeepsTheFilesIfAMigrationHasSkippedRecords() throws Exception {
+    nodes.getLast().unreadable = 1;
+    write("command", Files.readString(directory.resolve("command")) + "\nA0");
+
+    assertThat(run()).contains("has skipped unreadable records");
+    assertKept();
   }
 
   @Test
