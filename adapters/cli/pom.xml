@@ -10,6 +10,11 @@
   <name>acko adapter cli</name>
   <description>The acko commands that inspect, validate and install</description>
 
+  <properties>
+    <!-- Most of these tests run the simulator. -->
+    <test.jvmArgs>${optimizing.jit} -XX:+UseSerialGC -Xms1g -Xmx1g -Xmn400m --enable-native-access=ALL-UNNAMED</test.jvmArgs>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.acko</groupId>

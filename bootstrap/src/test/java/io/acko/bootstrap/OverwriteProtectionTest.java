@@ -18,13 +18,17 @@ class OverwriteProtectionTest {
   void reportOverwritesOnlyEarlierReport() throws IOException {
     Path report = folder.resolve("report.html");
     Path notes = Files.writeString(folder.resolve("notes.yaml"), "mine: true\n");
-    assertThat(new CliRunner().run("simulate", "--html", report.toString()).code()).isZero();
-    assertThat(new CliRunner().run("simulate", "--html", report.toString()).code()).isZero();
+    assertThat(simulateInto(report).code()).isZero();
+    assertThat(simulateInto(report).code()).isZero();
 
-    CliRunner.Result rejected = new CliRunner().run("simulate", "--html", notes.toString());
+    CliRunner.Result rejected = simulateInto(notes);
 
     assertThat(rejected.code()).isEqualTo(2);
     assertThat(rejected.err()).hasLineCount(1).contains(notes.toString(), "choose another name");
     assertThat(notes).hasContent("mine: true\n");
+  }
+
+  private static CliRunner.Result simulateInto(Path report) {
+    return new CliRunner().run("simulate", "--profile", "short", "--html", report.toString());
   }
 }
