@@ -24,9 +24,9 @@ import java.util.Map;
 public final class SupervisorScript {
   /**
    * The longest time by which the agent delays the server's SIGTERM. After a check that has not
-   * ended by then, the pod keeps its records, so this leaves time for a JVM with little CPU. It
-   * must also fit into a short grace period, or the server is killed before it has flushed its
-   * writes.
+   * ended by then, the pod keeps its records. The running agent makes the check, because a busy
+   * machine needs longer than this to start a JVM. The time must fit into a short grace period, or
+   * the server is killed before it has flushed its writes.
    */
   private static final Duration LAST_CHECK_TIMEOUT = Duration.ofSeconds(5);
 
@@ -53,7 +53,7 @@ public final class SupervisorScript {
             Map.entry("COUNTS_FILE", PersistedKey.TIMEOUT_COUNTS.key()),
             Map.entry("PREPARE", AgentCommand.PREPARE.word()),
             Map.entry("WATCH", AgentCommand.WATCH.word()),
-            Map.entry("LAST_CHECK", AgentCommand.LAST_CHECK.word()),
+            Map.entry("CHECKED", UnwatchedMark.CHECKED),
             Map.entry("LAST_CHECK_SECONDS", LAST_CHECK_TIMEOUT.toSeconds()),
             Map.entry("AFTER_SHUTDOWN", AgentCommand.AFTER_SHUTDOWN.word()),
             Map.entry("AFTER_SHUTDOWN_SECONDS", AFTER_SHUTDOWN_TIMEOUT.toSeconds()),

@@ -16,12 +16,13 @@ public enum AgentCommand {
   REFILL,
   /** Prepares one start of the server, and prints the order for the supervisor. */
   PREPARE,
-  /** Runs beside the server. The arguments are the lines of the order. */
+  /**
+   * Runs beside the server. The arguments are the lines of the order. A line on the standard input
+   * requests the last check before the server's SIGTERM.
+   */
   WATCH,
   /** The {@code preStop} hook. */
   LEAVE,
-  /** Runs just before the server gets its SIGTERM. */
-  LAST_CHECK,
   /** Runs after an orderly shutdown of the server. The arguments are the lines of the order. */
   AFTER_SHUTDOWN;
 

@@ -54,9 +54,9 @@ exec 3> >(
   tee -p /dev/fd/4 4>&1 >&2 | grep -aE --line-buffered "WARNING \(|$events" | grep -aE --line-buffered -B1 "$events" | report
 )
 reporter=$!
+# Two pipes: 6 takes the request for the last check to the running agent, and 7 brings its confirmation.
+exec 6<> <(:) 7<> <(:)
 
-# A frozen process ignores every signal but KILL, so the time limits and keep_agent use that one.
-run_agent_for() { timeout -s KILL "$1" "$agent" "${@:2}" 2>&1; } 2>/dev/null
 # The agent reports the text of its mark once a second. A device is written only after the server has
 # responded, and so has accepted its header.
 mark=unknown
@@ -91,6 +91,8 @@ relay_rejections() (
 note_absence() { ! kill -0 "$server" || { true >> __COUNTS_FILE__; (relay_rejections &); store_mark __UNWATCHED__; }; }
 # An agent that was already late when its server ended may have missed the last events.
 note_delay() { ((SECONDS - reported < 3)) || store_mark __UNWATCHED__; }
+take_report() { if [[ $1 == __CHECKED__ ]]; then echo >&7; else store_mark "$1"; fi; }
+# A frozen process ignores every signal but KILL.
 keep_agent() {
   reported=$SECONDS
   # A reboot sends SIGTERM to every process. The agent inherits this, and watches until the server ends.
@@ -98,11 +100,11 @@ keep_agent() {
   # A killed agent can take long to end, as when it flushes a data file. That is no delay of its reports.
   trap 'kill -KILL $!; note_absence; note_delay; wait; exit 0' USR1
   while kill -0 "$server"; do
-    exec 4< <(exec "$agent" __WATCH__ "${order[@]}" 2>&5)
+    exec 4< <(exec "$agent" __WATCH__ "${order[@]}" <&6 2>&5)
     # An agent may be slow to start. Once it has reported, a silence ends it.
     silences_left=__SILENCES_AT_START__
     while true; do
-      read -r -t __SILENCE_SECONDS__ -u 4 state && { store_mark "$state"; reported=$SECONDS silences_left=1; continue; }
+      read -r -t __SILENCE_SECONDS__ -u 4 state && { take_report "$state"; reported=$SECONDS silences_left=1; continue; }
       if (($? <= 128)) || ! kill -0 $!; then break; fi
       ((--silences_left > 0)) || kill -KILL $!
       note_absence
@@ -137,17 +139,16 @@ stop() {
   is_stopping=1
   [[ $server && ! $is_checking ]] || return 0
   is_checking=1
-  [ -e "$unanswered" ] || ! kill -0 "$server" || run_agent_for __LAST_CHECK_SECONDS__ __LAST_CHECK__
+  [ -e "$unanswered" ] || ! kill -0 "$server" || { echo >&6; read -r -t __LAST_CHECK_SECONDS__ -u 7; }
   local result=$?
   kill -TERM "$server"
   is_checking=
-  # A SIGTERM that has ended the check has reached the server too, as in a reboot.
-  ((result == 0 || result == 143)) || store_mark __UNWATCHED__
+  ((result == 0)) || store_mark __UNWATCHED__
 } 2>/dev/null
 trap stop TERM INT
 trap 'kill -HUP "$server"' HUP
 # The subshell becomes the server. No other process inherits the locks, so they end with the server.
-run_server "$@" >&3 2>&3 3>&- &
+run_server "$@" >&3 2>&3 3>&- 6>&- 7>&- &
 server=$!
 # A signal can arrive after the server has started, and before its PID is known.
 [ -z "$is_stopping" ] || stop
@@ -160,7 +161,7 @@ code=$?
 await_end "$asker"
 await_end "$keeper"
 request=$?
-if ((code == 0)); then run_agent_for __AFTER_SHUTDOWN_SECONDS__ __AFTER_SHUTDOWN__ "${order[@]}"; fi
+if ((code == 0)); then timeout -s KILL __AFTER_SHUTDOWN_SECONDS__ "$agent" __AFTER_SHUTDOWN__ "${order[@]}" 2>&1; fi 2>/dev/null
 await_end "$reporter"
 # The container goes on, because the kubelet would delay its restart, and report a failure.
 if [[ $request == __START_AGAIN_CODE__ && ! $is_stopping ]]; then exec bash "$0" "$@"; fi

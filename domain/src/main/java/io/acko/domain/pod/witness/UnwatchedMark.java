@@ -20,6 +20,9 @@ public record UnwatchedMark(String path, long block) {
   /** The text of the mark. Zero bytes follow it, and a block of only zeros is no mark. */
   public static final String SET = "unwatched";
 
+  /** The line with which an agent confirms its last check. A stop without it sets the mark. */
+  public static final String CHECKED = "checked";
+
   /** How often an agent reports its state to the supervisor. */
   public static final Duration REPORT_PERIOD = Duration.ofSeconds(1);
 

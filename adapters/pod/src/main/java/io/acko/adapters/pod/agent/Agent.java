@@ -7,6 +7,7 @@ import io.acko.domain.pod.PodIdentity;
 import io.acko.domain.pod.PodVariables;
 import io.acko.domain.pod.start.OrderLines;
 import io.acko.domain.pod.start.StartOrder;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
@@ -29,15 +30,22 @@ final class Agent {
 
   private final Map<String, String> variables;
   private final PodPorts ports;
+  private final InputStream in;
   private final PrintStream out;
 
   /**
    * Creates the agent.
    *
+   * @param in has the requests of the supervisor
    * @param out gets the order and the reports for the supervisor, and nothing else
    */
-  Agent(Map<String, String> variables, Function<PodIdentity, PodPorts> portsOf, PrintStream out) {
+  Agent(
+      Map<String, String> variables,
+      Function<PodIdentity, PodPorts> portsOf,
+      InputStream in,
+      PrintStream out) {
     this.variables = Map.copyOf(variables);
+    this.in = in;
     this.out = out;
     ports =
         portsOf.apply(
@@ -72,9 +80,8 @@ final class Agent {
       case AWAIT_VOLUMES -> InitContainers.awaitVolumes(ports);
       case REFILL -> InitContainers.refill(ports, arguments);
       case PREPARE -> withServer(() -> Prepare.run(ports, out));
-      case WATCH -> withOrder(arguments, order -> new Watch(ports, order, out).run());
+      case WATCH -> withOrder(arguments, order -> new Watch(ports, order, in, out).run());
       case LEAVE -> withServer(() -> Stop.leave(ports));
-      case LAST_CHECK -> withServer(() -> Stop.lastCheck(ports));
       case AFTER_SHUTDOWN -> withOrder(arguments, order -> Stop.afterShutdown(ports, order));
     };
   }

@@ -11,7 +11,8 @@ public final class AgentMain {
   public static void main(String[] arguments) throws InterruptedException {
     // Without one of its threads, the agent would look healthy and leave a job undone.
     Thread.setDefaultUncaughtExceptionHandler(AgentMain::crash);
-    Agent agent = new Agent(System.getenv(), pod -> LinuxPorts.of(pod, System.err), System.out);
+    Agent agent =
+        new Agent(System.getenv(), pod -> LinuxPorts.of(pod, System.err), System.in, System.out);
     System.exit(agent.run(List.of(arguments)));
   }
 

@@ -4,14 +4,13 @@ import io.acko.adapters.pod.RealTimeLoop;
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.migration.RequestHolds;
 import io.acko.application.pod.start.RecordShutdown;
-import io.acko.application.pod.witness.CheckLastDeletes;
 import io.acko.application.pod.witness.RecordWitness;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.pod.migration.MigrationTimes;
 import io.acko.domain.pod.start.StartOrder;
 import java.time.Duration;
 
-/** The three commands around the stop of a server, in the order in which they run. */
+/** The commands before and after the stop of a server. */
 final class Stop {
   private Stop() {}
 
@@ -30,10 +29,6 @@ final class Stop {
     jobs.runOnce("hold", () -> RealTimeLoop.run(new RequestHolds(ports))).join();
     witness.join(deadline.minus(ports.clock().elapsed()));
     return Agent.SUCCEEDED;
-  }
-
-  static int lastCheck(PodPorts ports) {
-    return new CheckLastDeletes(ports).run() ? Agent.SUCCEEDED : Agent.FAILED;
   }
 
   static int afterShutdown(PodPorts ports, StartOrder.StartServer order)

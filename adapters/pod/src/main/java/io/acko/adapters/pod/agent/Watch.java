@@ -5,12 +5,17 @@ import io.acko.application.pod.PodTask;
 import io.acko.application.pod.migration.ControlMigrations;
 import io.acko.application.pod.start.AwaitFill;
 import io.acko.application.pod.start.AwaitResponse;
+import io.acko.application.pod.witness.CheckLastDeletes;
 import io.acko.application.pod.witness.KeepWitness;
 import io.acko.application.pod.witness.MarkMissedWrites;
 import io.acko.domain.pod.AgentCommand;
 import io.acko.domain.pod.start.StartOrder;
 import io.acko.domain.pod.witness.UnwatchedMark;
+import java.io.BufferedReader;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -21,14 +26,16 @@ import java.util.Optional;
 final class Watch {
   private final PodPorts ports;
   private final StartOrder.StartServer order;
+  private final InputStream requests;
   private final PrintStream reports;
   private final Jobs jobs;
   private volatile Optional<Duration> lastRound = Optional.empty();
   private volatile Optional<AwaitResponse.Result> response = Optional.empty();
 
-  Watch(PodPorts ports, StartOrder.StartServer order, PrintStream reports) {
+  Watch(PodPorts ports, StartOrder.StartServer order, InputStream requests, PrintStream reports) {
     this.ports = ports;
     this.order = order;
+    this.requests = requests;
     this.reports = reports;
     this.jobs = new Jobs(ports.log());
   }
@@ -49,11 +56,19 @@ final class Watch {
       jobs.keepRunning("witness", () -> reporting(new KeepWitness(ports)));
       jobs.keepRunning("missed-writes", () -> new MarkMissedWrites(ports));
       jobs.keepRunning("migrations", () -> new ControlMigrations(ports));
+      jobs.runOnce("last-check", this::checkOnRequest);
       if (order.fill() != StartOrder.Fill.NOT_NEEDED) {
         jobs.keepRunning("fill", () -> new AwaitFill(ports, order.settings().raisedMinimum()));
       }
     }
     return PodTask.of(true);
+  }
+
+  private void checkOnRequest() {
+    new BufferedReader(new InputStreamReader(requests, StandardCharsets.UTF_8))
+        .lines()
+        .filter(_ -> new CheckLastDeletes(ports).run())
+        .forEach(_ -> reports.println(UnwatchedMark.CHECKED));
   }
 
   /** A task that has thrown an exception does not watch. */

@@ -32,7 +32,9 @@ public final class MovedAgent {
   public static void main(String[] arguments) throws InterruptedException {
     Runtime.getRuntime().addShutdownHook(new Thread(() -> System.err.println(ENDING)));
     hangBefore(arguments[0]);
-    System.exit(new Agent(System.getenv(), MovedAgent::ports, System.out).run(List.of(arguments)));
+    System.exit(
+        new Agent(System.getenv(), MovedAgent::ports, System.in, System.out)
+            .run(List.of(arguments)));
   }
 
   private static PodPorts ports(PodIdentity pod) {

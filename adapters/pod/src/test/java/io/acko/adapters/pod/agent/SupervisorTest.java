@@ -112,11 +112,15 @@ class SupervisorTest {
   void dataIsMarkedIfTheServerEndsAfterItsAgentHasFrozen() throws Exception {
     UnwatchedMarks marks = new UnwatchedMarks(pod.ports());
     // The server's shutdown takes less time than a silence.
-    try (AgentContainer container = start(SERVER.replace("exit 0", "sleep 3; exit 0"))) {
+    Path frozen = directory.resolve("frozen");
+    String shutdown = "until [ -e %s ]; do sleep 0.05; done; sleep 3; exit 0".formatted(frozen);
+    try (AgentContainer container = start(SERVER.replace("exit 0", shutdown))) {
       await(this::isWatched);
-      signal(container.jvms().getFirst(), "STOP");
-
       container.terminate();
+      container.awaitLog("server stops");
+
+      signal(container.jvms().getFirst(), "STOP");
+      Files.createFile(frozen);
 
       assertThat(container.exitCode()).isZero();
       assertThat(marks.isSet(dataFile)).isTrue();
@@ -140,17 +144,26 @@ class SupervisorTest {
   void dataIsMarkedIfTheLastCheckFails() throws Exception {
     try (AgentContainer container = start(SERVER)) {
       await(this::isWatched);
-      List<ProcessHandle> watcher = container.jvms();
-      pod.write(MovedAgent.HANG + "last-check", "");
-      container.terminate();
-      container.awaitLog("hangs before last-check");
+      pod.write(MovedAgent.HANG + "write", "");
+      port.set("client_delete_timeout=1");
 
-      container.jvms().stream()
-          .filter(jvm -> !watcher.contains(jvm))
-          .forEach(ProcessHandle::destroyForcibly);
+      container.terminate();
 
       assertThat(container.exitCode()).isZero();
       assertThat(isWatched()).isFalse();
+    }
+  }
+
+  @Test
+  void lastCheckNeedsNoNewJvm() throws Exception {
+    try (AgentContainer container = start(SERVER)) {
+      await(this::isWatched);
+      pod.write("/launcher", "#!/bin/sh\nexit 1\n");
+
+      container.terminate();
+
+      assertThat(container.exitCode()).isZero();
+      assertThat(isWatched()).as(container.log()).isTrue();
     }
   }
 
@@ -191,7 +204,6 @@ class SupervisorTest {
   @Test
   void frozenAgentHindersNeitherTheProbesNorTheStop() throws Exception {
     pod.write(MovedAgent.HANG + "watch", "");
-    pod.write(MovedAgent.HANG + "last-check", "");
     try (AgentContainer container = start(SERVER)) {
       container.awaitLog("server starts");
       container.awaitLog("hangs before watch");
