@@ -45,7 +45,7 @@ final class VolumeMountRules {
           ValidationRule.error(
               "mount-path-reserved",
               MOUNT + ".path",
-              "'{}' is reserved for the Aerospike configuration that the operator mounts",
+              "'{}' is reserved for a directory that the operator mounts",
               "use a different path",
               input ->
                   mounts(input)
