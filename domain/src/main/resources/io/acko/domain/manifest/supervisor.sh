@@ -47,6 +47,8 @@ report() {
   if [ ! -e __STARTED_FILE__ ]; then cause='__NEVER_STARTED__'$'\n'$cause; fi
   printf '%s\n' "$cause" > __TERMINATION_LOG__
 }
+# Two pipes: 6 takes the request for the last check to the running agent, and 7 brings its confirmation.
+exec 6<> <(:) 7<> <(:)
 # tee and grep handle the volume of the log; only a few lines reach the slow loop above.
 events='CRITICAL \(|received, aborting|initializing services|service ready|'$rejections
 exec 3> >(
@@ -54,8 +56,6 @@ exec 3> >(
   tee -p /dev/fd/4 4>&1 >&2 | grep -aE --line-buffered "WARNING \(|$events" | grep -aE --line-buffered -B1 "$events" | report
 )
 reporter=$!
-# Two pipes: 6 takes the request for the last check to the running agent, and 7 brings its confirmation.
-exec 6<> <(:) 7<> <(:)
 
 # The agent reports the text of its mark once a second. A device is written only after the server has
 # responded, and so has accepted its header.
@@ -95,8 +95,8 @@ take_report() { if [[ $1 == __CHECKED__ ]]; then echo >&7; else store_mark "$1";
 # A frozen process ignores every signal but KILL.
 keep_agent() {
   reported=$SECONDS
-  # A reboot sends SIGTERM to every process. The agent inherits this, and watches until the server ends.
-  trap '' TERM
+  # A reboot sends these signals to every process. The agent inherits this, and watches until the server ends.
+  trap '' TERM HUP
   # A killed agent can take long to end, as when it flushes a data file. That is no delay of its reports.
   trap 'kill -KILL $!; note_absence; note_delay; wait; exit 0' USR1
   while kill -0 "$server"; do
@@ -124,7 +124,7 @@ keep_agent() {
 # The liveness probe spares the server while the file exists, so its removal must not depend on the
 # agent. The request waits until the server responds or ends. A closed connection is a response.
 await_response() {
-  trap '' PIPE
+  trap '' PIPE HUP
   until exec 3<>"/dev/tcp/127.0.0.1/$__SERVICE_PORT_VARIABLE__"; do kill -0 "$server" && sleep 1 || return; done
   printf '\2\1\0\0\0\0\0\7status\n' >&3
   read -r -n 1 <&3
@@ -133,16 +133,16 @@ await_response() {
 # await_end PID: returns its exit code. A trapped signal interrupts wait.
 await_end() { while kill -0 "$1"; do wait "$1"; done; wait "$1"; } 2>/dev/null
 
-server='' is_stopping='' is_checking=''
+server='' is_stopping='' is_checking='' is_checked=''
 # shellcheck disable=SC2317,SC2329 # the trap calls it
 stop() {
   is_stopping=1
   [[ $server && ! $is_checking ]] || return 0
   is_checking=1
-  [ -e "$unanswered" ] || ! kill -0 "$server" || { echo >&6; read -r -t __LAST_CHECK_SECONDS__ -u 7; }
+  [[ $is_checked || -e $unanswered ]] || ! kill -0 "$server" || { echo >&6; read -r -t __LAST_CHECK_SECONDS__ -u 7; }
   local result=$?
   kill -TERM "$server"
-  is_checking=
+  is_checking='' is_checked=1
   ((result == 0)) || store_mark __UNWATCHED__
 } 2>/dev/null
 trap stop TERM INT

@@ -69,9 +69,12 @@ final class AgentContainer implements AutoCloseable {
     assertThat(log()).contains(text);
   }
 
+  List<ProcessHandle> descendants() {
+    return first.descendants().toList();
+  }
+
   List<ProcessHandle> jvms() {
-    return first
-        .descendants()
+    return descendants().stream()
         .filter(process -> process.info().command().orElse("").endsWith("/java"))
         .toList();
   }
@@ -83,7 +86,7 @@ final class AgentContainer implements AutoCloseable {
 
   /** Sends a SIGTERM to every process, as systemd does in a reboot. */
   void terminateAll() {
-    first.descendants().toList().forEach(ProcessHandle::destroy);
+    descendants().forEach(ProcessHandle::destroy);
     terminate();
   }
 
@@ -93,7 +96,7 @@ final class AgentContainer implements AutoCloseable {
 
   @Override
   public void close() {
-    List<ProcessHandle> others = first.descendants().toList();
+    List<ProcessHandle> others = descendants();
     first.destroyForcibly();
     others.forEach(ProcessHandle::destroyForcibly);
   }

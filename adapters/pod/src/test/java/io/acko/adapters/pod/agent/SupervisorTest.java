@@ -72,7 +72,7 @@ class SupervisorTest {
   @Test
   void killedAgentStartsAgainBesideTheSameServer() throws Exception {
     try (AgentContainer container = start(SERVER)) {
-      await(() -> exists(PersistedKey.TIMEOUT_COUNTS));
+      await(this::isWatched);
       assertThat(exists(PersistedKey.UNANSWERED)).isFalse();
 
       container.jvms().forEach(ProcessHandle::destroyForcibly);
@@ -174,6 +174,22 @@ class SupervisorTest {
       await(this::isWatched);
 
       container.terminateAll();
+
+      assertThat(container.exitCode()).isZero();
+      assertThat(isWatched()).as(container.log()).isTrue();
+    }
+  }
+
+  @Test
+  void sighupToEveryProcessEndsNoWatch() throws Exception {
+    // Like a real server, this one survives the signal.
+    try (AgentContainer container = start("trap '' HUP; " + SERVER)) {
+      await(this::isWatched);
+      for (ProcessHandle process : container.descendants()) {
+        signal(process, "HUP");
+      }
+
+      container.terminate();
 
       assertThat(container.exitCode()).isZero();
       assertThat(isWatched()).as(container.log()).isTrue();
