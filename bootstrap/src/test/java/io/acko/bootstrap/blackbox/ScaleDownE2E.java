@@ -20,12 +20,12 @@ class ScaleDownE2E {
         rackConfig: {racks: [{id: 1}, {id: 2, zone: nowhere}]}
         aerospikeConfig: {service: {proto-fd-max: 16000}}
         """);
-    await("the pods of the new rack").until(() -> cluster.pod("db-2-1").get() != null);
+    await("the first pod of the new rack").until(() -> cluster.pod("db-2-0").get() != null);
     cluster.awaitCondition("DisruptionBlocked", "True");
     cluster.patch("size: 2\nrackConfig: {racks: [{id: 1}]}");
     cluster.awaitCompleted();
 
-    assertThat(cluster.history().deleted()).containsExactly("db-2-1", "db-2-0", "db-1-1", "db-1-0");
+    assertThat(cluster.history().deleted()).containsExactly("db-2-0", "db-1-1", "db-1-0");
     cluster.assertNoRecordLost();
   }
 
