@@ -74,7 +74,10 @@ write_marks() (
       iflag=fullblock conv=sync,notrunc,fsync status=none &
     writers+=($!)
   done
+  # No agent starts while a volume stalls, and that is when the server rejects writes.
+  while sleep 1; do relay_rejections; done >/dev/null 2>&1 &
   for writer in "${writers[@]}"; do wait "$writer" || failed=1; done
+  kill -KILL $!
   exit "$failed"
 )
 # The other pods cannot see that no agent watches, so they must learn of a rejected write without one.

@@ -73,6 +73,11 @@ final class AgentContainer implements AutoCloseable {
     return first.descendants().toList();
   }
 
+  boolean runs(String program) {
+    return descendants().stream()
+        .anyMatch(process -> process.info().command().orElse("").endsWith("/" + program));
+  }
+
   List<ProcessHandle> jvms() {
     return descendants().stream()
         .filter(process -> process.info().command().orElse("").endsWith("/java"))

@@ -213,6 +213,26 @@ class SupervisorTest {
     }
   }
 
+  @Test
+  void rejectedWriteMarksTheServerWhileItsVolumeStalls() throws Exception {
+    port.values.put("namespaces", "test");
+    Path stalled = directory.resolve("stalled");
+    String reject = "until [ -e %s ]; do sleep 0.05; done; echo '{test} out of space'; ";
+    try (AgentContainer container = start(reject.formatted(stalled) + SERVER)) {
+      await(this::isWatched);
+      // A write to a pipe without a reader waits, as it does on a stalled volume.
+      Path mark = Path.of(dataFile + ".acko-unwatched");
+      Files.delete(mark);
+      assertThat(new ProcessBuilder("mkfifo", mark.toString()).start().waitFor()).isZero();
+      container.jvms().forEach(ProcessHandle::destroyForcibly);
+      await(() -> container.runs("dd"));
+
+      Files.createFile(stalled);
+
+      assertThat(port.changes.take()).isEqualTo(MissedWrites.markCommand("test"));
+    }
+  }
+
   private static void signal(ProcessHandle process, String name) throws Exception {
     new ProcessBuilder("bash", "-c", "kill -" + name + " " + process.pid()).start().waitFor();
   }
