@@ -129,6 +129,13 @@ class BrokenPodRefillTest {
   }
 
   @Test
+  void isRefusedIfAnotherNodeHasNoSetNameLeftForTheMark() {
+    cluster.pod(PEER).responses().set("sets/test", "ns=test:set=a:objects=1;".repeat(4095));
+
+    assertThat(blockers()).containsExactly(SafetyCheck.OTHERS_HOLD_RECORDS);
+  }
+
+  @Test
   void isRefusedWhileItsServerRuns() {
     cluster.pod(POD).server(ServerContainerState.RUNNING);
 

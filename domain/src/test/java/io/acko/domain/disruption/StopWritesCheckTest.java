@@ -14,6 +14,7 @@ import io.acko.domain.disruption.checks.SafetyResult;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.DisruptionRequest;
 import io.acko.domain.disruption.facts.EffectClassifier;
+import io.acko.domain.disruption.facts.MissingWrites;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.facts.StalledMigrations;
 import io.acko.domain.observation.ServerContainerState;
@@ -198,6 +199,35 @@ class StopWritesCheckTest {
 
     assertThat(blockers.contains(SafetyCheck.REPLICAS_COMPLETE)).isEqualTo(waits);
     assertThat(blockers(cluster)).as("a restart that keeps the files").isEmpty();
+  }
+
+  @Test
+  void nodeWithoutASetNameForTheMarkHoldsBackOnlyTheRefillOfOthers() {
+    String sets = "ns=test:set=a:objects=1;".repeat(4095);
+    TestCluster refilling = running(REFILL, "objects=666");
+    refilling.pod(OTHER).responses().set("sets/test", sets);
+    TestCluster keeping = running(ON_PVC, "objects=666");
+    keeping.pod(OTHER).responses().set("sets/test", sets);
+
+    assertThat(blockers(refilling)).contains(SafetyCheck.REPLICAS_COMPLETE);
+    assertThat(blockers(keeping)).isEmpty();
+    assertThat(blockers(keeping, DisruptionRequest.scaleDown("demo-0", 3, TARGET)))
+        .doesNotContain(SafetyCheck.REPLICAS_COMPLETE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false", "2, true"})
+  void markCountsBesideAStoppedPodUnlessThereIsOneReplica(String factor, boolean isListed) {
+    TestCluster cluster = TestCluster.stable(2);
+    cluster
+        .pod("demo-0-0")
+        .responses()
+        .set("namespace/test/replication-factor", factor)
+        .set("namespace/test/effective_replication_factor", "1")
+        .set("sets/test", "ns=test:set=acko-missed-writes:objects=0;");
+
+    assertThat(new MissingWrites(cluster.safety(), "test").arePossibleOn("demo-0-0"))
+        .isEqualTo(isListed);
   }
 
   @Test

@@ -98,6 +98,9 @@ final class IncompleteReplicas {
       return Optional.empty();
     }
 
+    if (!writes.unmarkablePeersOfRefill().isEmpty()) {
+      return Optional.of("restart without a refill (onPlannedRestart: Keep)");
+    }
     // If no pod is known to have run out of blocks, the record counts are the only evidence. They
     // can also differ for another reason: a crashed node has loaded deleted records from its disk,
     // and only that node has them.

@@ -4,6 +4,7 @@ import io.acko.domain.aerospike.info.RunningConfig;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.observation.ObservedNamespace;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ServiceStatistic;
 import io.acko.domain.spec.Uid;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +65,7 @@ public record MissingWrites(SafetyContext context, String namespace) {
         NamespaceFacts.values(context, namespace, ObservedNamespace::replicationFactor)
             .reduce(1, Math::max);
     return podsOutOfBlocks().findAny().isEmpty()
+        && unmarkablePeersOfRefill().isEmpty()
         && !countsShowMissingReplicas(added * (factor - 1));
   }
 
@@ -77,14 +79,37 @@ public record MissingWrites(SafetyContext context, String namespace) {
     Predicate<String> isOutOfBlocks =
         has(one -> one.storage().hasAtMostWritableBlocks(0))
             .or(this::hasMark)
-            .and(has(one -> !one.replicationFactor().is(1)));
+            // The effective factor is also 1 while the other pod of two is down.
+            .and(has(one -> !one.configuredReplicationFactor().is(1)));
     return context.observed().pods().stream()
         .filter(pod -> listed.contains(pod.uid()) || isOutOfBlocks.test(pod.name()));
   }
 
+  /**
+   * Returns the other members that cannot get the mark, if the targets are to be refilled. Such a
+   * server stays that way after a restart, so it holds back no other change.
+   */
+  public List<String> unmarkablePeersOfRefill() {
+    boolean isRefill =
+        context.effect().stops() == Effect.Stops.STORED_COPY
+            || RefillRequest.namespaces(context).contains(namespace);
+    return context.members().stream()
+        .filter(pod -> isRefill && !context.targets().contains(pod) && hasNoRoomForMark(pod))
+        .toList();
+  }
+
+  private boolean hasNoRoomForMark(String pod) {
+    return context
+        .node(pod)
+        .known()
+        .flatMap(node -> node.service().value(namespace, ServiceStatistic.SETS))
+        .filter(sets -> sets >= ObservedNamespace.MAX_SETS)
+        .isPresent();
+  }
+
   /** Returns whether this pod may have rejected a write whose loss the user has not accepted. */
   public boolean arePossibleOn(String pod) {
-    return podsOutOfBlocks().anyMatch(one -> one.name().equals(pod))
+    return (hasNoRoomForMark(pod) || podsOutOfBlocks().anyMatch(one -> one.name().equals(pod)))
         && !context.dataLossOverride().covers(namespace, Loss.UNREPLICATED_WRITES);
   }
 
@@ -116,6 +141,12 @@ public record MissingWrites(SafetyContext context, String namespace) {
   }
 
   private Optional<String> signs() {
+    List<String> unmarkable = unmarkablePeersOfRefill();
+    if (!unmarkable.isEmpty()) {
+      return Optional.of(
+          "has all %d sets on %s, which therefore cannot mark rejected writes"
+              .formatted(ObservedNamespace.MAX_SETS, String.join(", ", unmarkable)));
+    }
     List<String> listed = podsOutOfBlocks().map(ObservedPod::name).toList();
     if (listed.isEmpty()) {
       // No pod is listed, but a node can run out of blocks and recover while the operator is

@@ -113,6 +113,16 @@ class RefillPolicyTest {
   }
 
   @Test
+  void abandonsWhenAPeerHasNoSetNameLeftForTheMark() {
+    restart();
+    cluster.pod(PEER).responses().set("sets/test", "ns=test:set=a:objects=1;".repeat(4095));
+    cluster.reconcile();
+
+    assertThat(refill().cause()).isEqualTo(PEER + " may have missed writes");
+    assertThat(commands()).containsExactly("keep");
+  }
+
+  @Test
   void abandonsWhenAPeerWithoutAnAgentHasRunOutOfBlocks() {
     cluster.withPvcs().reconcile();
     fillNodes();
