@@ -71,9 +71,13 @@ public record Journal(List<Disruption> entries) {
                 entry.type() instanceof DisruptionType.Restart && entry.pods().containsKey(pod));
   }
 
-  /** Returns whether a repair has replaced, or is to replace, the pod with this UID. */
-  public boolean repairs(Uid pod) {
+  /**
+   * Returns whether a repair is to refill the pod with this UID. Another repair, such as that of a
+   * lost pod, can replace the pod of a planned refill.
+   */
+  public boolean repairsByRefill(Uid pod) {
     return entries.stream()
+        .filter(entry -> entry.refill().isPresent())
         .anyMatch(
             entry ->
                 entry.type() instanceof DisruptionType.Repair && entry.pods().containsValue(pod));

@@ -136,6 +136,13 @@ class BrokenPodRefillTest {
   }
 
   @Test
+  void isRefusedIfTheServersAcknowledgeWritesBeforeTheyReplicateThem() {
+    cluster.pod(PEER).responses().set("config/test/write-commit-level-override", "master");
+
+    assertThat(blockers()).containsExactly(SafetyCheck.OTHERS_HOLD_RECORDS);
+  }
+
+  @Test
   void isRefusedWhileItsServerRuns() {
     cluster.pod(POD).server(ServerContainerState.RUNNING);
 

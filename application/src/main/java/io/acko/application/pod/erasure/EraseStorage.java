@@ -58,7 +58,7 @@ public final class EraseStorage {
   }
 
   private ErasureRule.Doubt doubt(String path) {
-    if (witnesses.read(path).notesLateDeletes()) {
+    if (witnesses.read(path).notesLateDeletes() || witnesses.isUnreadable(path)) {
       return ErasureRule.Doubt.LATE_DELETE;
     }
     return new UnwatchedMarks(ports).isSet(path)

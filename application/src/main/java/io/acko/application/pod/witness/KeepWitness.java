@@ -72,6 +72,10 @@ public final class KeepWitness implements PodTask<Boolean> {
     }
     Duration start = ports.clock().elapsed();
     Next<Boolean> next = round();
+    if (server.takeSilence()) {
+      // The next response cannot tell when a delete timed out, or when the cluster changed.
+      namespaces.forEach(NamespaceKeeper::onGap);
+    }
     if (UnwatchedMark.hasHung(start, ports.clock().elapsed())) {
       // What the round has read is outdated, so only a new, complete one counts.
       isWatching = false;

@@ -16,6 +16,7 @@ final class OwnServer {
   private final PodPorts ports;
   private final Duration timeout;
   private Optional<PodNetwork.Connection> connection = Optional.empty();
+  private boolean wasSilent;
 
   OwnServer(PodPorts ports, Duration timeout) {
     this.timeout = timeout;
@@ -30,7 +31,15 @@ final class OwnServer {
     if (reply instanceof InfoReply.Closed) {
       close();
     }
+    wasSilent |= reply instanceof InfoReply.Silence;
     return reply;
+  }
+
+  /** Returns whether a question has timed out since the last call. */
+  boolean takeSilence() {
+    boolean result = wasSilent;
+    wasSilent = false;
+    return result;
   }
 
   void close() {

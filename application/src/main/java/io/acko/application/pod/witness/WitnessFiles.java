@@ -42,6 +42,11 @@ public final class WitnessFiles {
     return StoredWitness.read(content.orElse(""));
   }
 
+  /** Returns whether a data file has a witness that cannot be read. It may note late deletes. */
+  public boolean isUnreadable(String path) {
+    return ports.files().exists(path + SUFFIX) && ports.files().read(path + SUFFIX).isEmpty();
+  }
+
   /** Returns whether the change has reached the disk. */
   public boolean apply(StoredNamespace namespace, NoteChange change) {
     List<String> paths = namespace.paths();

@@ -6,6 +6,7 @@ import io.acko.domain.disruption.facts.MissingWrites;
 import io.acko.domain.disruption.facts.NamespaceFacts;
 import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.disruption.facts.SafetyContext;
+import io.acko.domain.disruption.facts.SurplusNamespaces;
 import io.acko.domain.failure.LastResort;
 import io.acko.domain.failure.Obstacle;
 import io.acko.domain.observation.ObservedNamespace;
@@ -90,6 +91,10 @@ public final class BrokenPodRefills {
                 new MissingWrites(context, name)
                     .evidence()
                     .map(why -> "namespace " + name + " " + why))
+        .or(
+            () ->
+                Optional.of("namespace " + name + " acknowledges writes before it replicates them")
+                    .filter(_ -> SurplusNamespaces.commitsOnMaster(context, name)))
         .map(why -> why + ", so some writes may be only on " + pod);
   }
 

@@ -221,7 +221,7 @@ public final class RefillTracker {
    */
   private static Optional<String> missedWrites(
       Refill refill, DisruptionState state, SafetyContext context) {
-    if (state.journal().repairs(refill.previous())) {
+    if (state.journal().repairsByRefill(refill.previous())) {
       return Optional.empty();
     }
     return refill.plan().namespaces().stream()

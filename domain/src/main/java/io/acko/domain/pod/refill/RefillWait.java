@@ -1,7 +1,6 @@
 package io.acko.domain.pod.refill;
 
 import io.acko.domain.observation.StartupFiles;
-import io.acko.domain.pod.erasure.ErasureRule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -64,9 +63,7 @@ public record RefillWait(Duration validAt, Duration reachedAt) {
     if (views.values().stream().anyMatch(view -> view.clusterSize() < peers.size())) {
       return new Keep("another Aerospike node has left the cluster");
     }
-    // A pod that is repaired cannot start from its files, so keeping them would save no record.
-    if (authorization.origin() instanceof ErasureRule.Origin.Cluster
-        && views.values().stream().anyMatch(PeerView::hasSkippedRecords)) {
+    if (views.values().stream().anyMatch(PeerView::hasSkippedRecords)) {
       return new Keep("a migration of another Aerospike node has skipped unreadable records");
     }
     List<String> silent = peers.stream().filter(peer -> !views.containsKey(peer)).toList();

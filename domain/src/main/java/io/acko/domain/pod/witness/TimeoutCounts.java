@@ -25,7 +25,12 @@ public record TimeoutCounts(Map<Group, String> values, Optional<Duration> writeD
   /** Counters, by the endings of their names. */
   public enum Group {
     DELETING_WRITES("deleted_last_bin", "lang_delete_success"),
-    LATE_WRITES("_write_timeout", "_udf_timeout", "_write_repl_write", "_udf_repl_write"),
+    LATE_WRITES(
+        "_write_timeout",
+        "_udf_timeout",
+        "_write_repl_write",
+        "_udf_repl_write",
+        "_sub_repl_write"),
     LATE_DELETES("_delete_timeout", "_delete_repl_write");
 
     private final String endings;

@@ -145,7 +145,7 @@ public final class RefillPolicy implements ReconcilePolicy {
    * for it, and the header may be damaged.
    */
   private static String leftCluster(DisruptionState state, Refill refill) {
-    boolean isRepair = state.journal().repairs(refill.previous());
+    boolean isRepair = state.journal().repairsByRefill(refill.previous());
     return isRepair ? "" : "\n" + state.lastStable().map(one -> one.clusterKey()).orElse("0");
   }
 

@@ -75,7 +75,7 @@ class RefillWaitTest {
   }
 
   @Test
-  void skippedRecordsEndAPlannedRefillButNoRepair() {
+  void skippedRecordsEndAPlannedRefillAndARepair() {
     RefillCommand planned = RefillCommand.parse("refill B0B false t a:1 b:1\nA0A");
     PeerView skipping = new PeerView(2, "B0B", "B0B", true);
 
@@ -85,7 +85,7 @@ class RefillWaitTest {
                 "a migration of another Aerospike node has skipped unreadable records"));
     assertThat(WAIT.decide(planned, true, Map.of("a:1", STABLE, "b:1", STABLE), at(21)))
         .isInstanceOf(RefillWait.Empty.class);
-    assertThat(withSecond(skipping, 21)).isInstanceOf(RefillWait.Empty.class);
+    assertThat(withSecond(skipping, 21)).isInstanceOf(RefillWait.Keep.class);
   }
 
   @Test

@@ -39,6 +39,7 @@ class LateDeleteWatchTest {
           false, 111, client_delete_timeout=0
           true,  111, retransmit_delete_repl_write=1
           false, 111, client_write_timeout=1
+          true,  111, retransmit_ops_sub_repl_write=1;deleted_last_bin=1
           false, 111, deleted_last_bin=1
           true,  111, client_write_timeout=1;deleted_last_bin=1
           true,  111, client_udf_timeout=1;client_lang_delete_success=1

@@ -108,6 +108,21 @@ class SurplusTest extends SurplusCases {
   }
 
   @Test
+  void changeOfTheClusterExcusesNoTimeoutFromATimeInWhichTheServerWasSilent() throws Exception {
+    KeepWitness keeper = new KeepWitness(pod.ports());
+    keeper.step();
+    nodes.getFirst().pause();
+    keeper.step();
+    nodes.forEach(node -> node.set(WITHOUT_POD));
+    nodes.getFirst().set("client_delete_timeout=1");
+    nodes.getFirst().resume();
+
+    keeper.step();
+
+    assertThat(directory.resolve(WITNESS)).content().contains("late-deletes");
+  }
+
+  @Test
   void lastCheckLeavesAStoredNoteAlone() throws Exception {
     nodes.getFirst().set("client_delete_timeout=1");
     checkLastDeletes();
