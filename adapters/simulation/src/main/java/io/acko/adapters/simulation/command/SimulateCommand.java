@@ -82,7 +82,8 @@ public final class SimulateCommand implements Callable<Integer> {
               + "mistakes (a wrong value in any field, then its correction), "
               + "policies (a quota or an admission policy obstructs a change), "
               + "routine (ordinary changes at any fill), backups (schedules and restores), "
-              + "deletes (refill restarts under faults), basic (fixed "
+              + "deletes (refill restarts under faults), "
+              + "busy (single failures beside stalls and short network faults), basic (fixed "
               + "changes, no faults) or mixed (a mix of all).")
   private Optional<SimulationProfile> profile = Optional.empty();
 

@@ -13,6 +13,8 @@ public enum SimulationProfile {
    * deleted record may reappear.
    */
   DELETES,
+  /** One pod stops at a time, beside stalls and short network faults. Deletes must last. */
+  BUSY,
   /** Random user actions and a random subset of all fault types. */
   SWARM,
   /** A one-minute version of {@link #SWARM}. */
@@ -41,6 +43,7 @@ public enum SimulationProfile {
     return switch (this) {
       case DURABILITY -> Scenario.durability(seed);
       case DELETES -> Scenario.deletes(seed);
+      case BUSY -> Scenario.busy(seed);
       case SWARM -> Scenario.of(seed);
       case SHORT -> Scenario.shortSwarm(seed);
       case CHAOS -> Scenario.chaos(seed);

@@ -39,7 +39,11 @@ import java.util.stream.Stream;
  *   <li>The cluster has more pods than replicas, at least two replicas, and plenty of room.
  *   <li>The spec does not choose {@code Keep}, a cache or a commit on the master alone.
  *   <li>The operator has had time to see that, since the last edit of the size or the namespaces.
- *   <li>The pod was the only one that left a stable cluster, and nothing else has failed since.
+ *   <li>The pod was the only one that left a stable cluster, or it crashed while it was filled
+ *       after such a start. Nothing else has failed since.
+ *   <li>Its agent has had the time to question the members, and to refute each delete that timed
+ *       out.
+ *   <li>The pod was never without responses for as long as it waits for one.
  * </ul>
  *
  * <p>This listener must be registered before the listeners that query it.
@@ -54,6 +58,15 @@ public final class SurplusStarts implements Oracle, MeshListener {
   /** The operator adds margins to its forecast, so room is evident only for twice the records. */
   private static final int ROOM_FACTOR = 2;
 
+  /** A disturbance of this length can exhaust a pod's wait for a response, in milliseconds. */
+  private static final long LONG_SILENCE = 25_000;
+
+  /** How long an agent may need to question the members, once they respond, in milliseconds. */
+  private static final long TIME_TO_ASK = 15_000;
+
+  /** A cluster that has been stable this long has its witnesses, in milliseconds. */
+  private static final long TIME_TO_SETTLE = 120_000;
+
   private final ObjectStore store;
   private final Mesh mesh;
 
@@ -62,11 +75,23 @@ public final class SurplusStarts implements Oracle, MeshListener {
 
   private long observedAt;
   private boolean mayHaveMissedWrites;
+  private long startedAt;
+  private long disturbedUntil;
+
+  /** Since when the pods could have questioned each other about their present cluster. */
+  private long witnessableAt;
+
+  /** Until when a pod that waits may have given up for lack of responses. */
+  private long silentUntil;
+
+  /** The departure after which {@link #evidentStart} has started. */
+  private Optional<Departure> lastDeparture = Optional.empty();
+
   private Optional<Departure> departure = Optional.empty();
   private Optional<Server> evidentStart = Optional.empty();
 
   /** A server that has left a stable cluster, and the members that stayed. */
-  private record Departure(Server server, List<Member> others) {}
+  private record Departure(Server server, List<Member> others, long time) {}
 
   /** A server with the number of clusters that it had been in. */
   private record Member(Server server, int generation) {
@@ -147,17 +172,49 @@ public final class SurplusStarts implements Oracle, MeshListener {
     if (departure.isPresent()
         || size < store.list(Kinds.STATEFUL_SET).stream().mapToInt(SurplusStarts::replicas).sum()
         || server.isCutOff()
-        || server.hasMigrationsLeft()
         || !others.stream().allMatch(one -> isInClusterOf(server, one))
-        || !isStable(others, size)) {
+        || !((!server.hasMigrationsLeft() && isStable(others, size)) || isBeingFilled(server))) {
       doubt();
     } else if (hasPermissionArrived(server)
+        && mesh.time().now() >= witnessableAt
+        && !mayHaveOpenDoubt(server)
         && isSuitable(Stream.concat(others.stream(), Stream.of(server)).toList(), size)) {
       List<Member> members =
           others.stream()
               .map(one -> new Member(one, one.clusterView().clusterGeneration()))
               .toList();
-      departure = Optional.of(new Departure(server, members));
+      departure = Optional.of(new Departure(server, members, mesh.time().now()));
+    }
+  }
+
+  /** Returns whether the server has started empty, and its arrival is the only change since. */
+  private boolean isBeingFilled(Server server) {
+    return couldHaveStartedEmpty(server)
+        && mesh.time().now() >= server.started() + TIME_TO_ASK
+        && server.clusterView().clusterGeneration() == 1
+        && lastDeparture.orElseThrow().others().stream()
+            .allMatch(
+                one -> one.server().clusterView().clusterGeneration() == one.generation() + 2);
+  }
+
+  /** An agent can refute a timeout only in a stable cluster whose members respond. */
+  private boolean mayHaveOpenDoubt(Server server) {
+    long now = mesh.time().now();
+    boolean wasRestless = now < disturbedUntil + TIME_TO_ASK || now < startedAt + TIME_TO_SETTLE;
+    long since = now - (wasRestless ? TIME_TO_SETTLE : TIME_TO_ASK);
+    return server.namespaces().stream().anyMatch(data -> data.hasDeleteTimeoutSince(since));
+  }
+
+  @Override
+  public void disturbed(long until) {
+    long now = mesh.time().now();
+    if (until - now >= LONG_SILENCE || now < disturbedUntil) {
+      silentUntil = Math.max(silentUntil, until + TIME_TO_ASK);
+    }
+    disturbedUntil = Math.max(disturbedUntil, until);
+    List<Server> servers = mesh.running();
+    if (now < startedAt + TIME_TO_SETTLE || !isStable(servers, servers.size())) {
+      witnessableAt = disturbedUntil + TIME_TO_ASK;
     }
   }
 
@@ -177,7 +234,9 @@ public final class SurplusStarts implements Oracle, MeshListener {
   @Override
   public void started(Server server) {
     evidentStart = departure.filter(left -> isUndisturbed(left, server)).map(_ -> server);
+    lastDeparture = departure;
     departure = Optional.empty();
+    startedAt = mesh.time().now();
   }
 
   private boolean isUndisturbed(Departure left, Server successor) {
@@ -186,7 +245,7 @@ public final class SurplusStarts implements Oracle, MeshListener {
         && left.others().stream().allMatch(Member::hasSeenOnlyTheDeparture)
         && others.stream()
             .allMatch(one -> one.startParameters().port() == successor.startParameters().port())
-        && mesh.resolvesNames()
+        && left.time() >= silentUntil
         && isSuitable(others, others.size() + 1);
   }
 

@@ -1,5 +1,6 @@
 package io.acko.adapters.simulation.pod;
 
+import io.acko.adapters.simulation.aerospike.data.NodeNamespace;
 import io.acko.adapters.simulation.aerospike.server.ClusterView;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.Server;
@@ -27,6 +28,7 @@ final class IdleAgents {
       boolean isStable,
       boolean hasMigrationsLeft,
       long settings,
+      long deleteTimeouts,
       List<Long> freeBlocks) {
     static Signs of(Server server) {
       ClusterView view = server.clusterView();
@@ -38,6 +40,7 @@ final class IdleAgents {
           server.isStableMemberOf(view.size()),
           server.hasMigrationsLeft(),
           server.reconfigurations(),
+          server.namespaces().stream().mapToLong(NodeNamespace::deleteTimeouts).sum(),
           server.mayRunOutOfBlocks()
               ? server.namespaces().stream()
                   .map(data -> StorageUsage.of(server, data).freeBlocks())

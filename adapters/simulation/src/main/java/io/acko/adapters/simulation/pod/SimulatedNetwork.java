@@ -79,6 +79,11 @@ final class SimulatedNetwork implements PodNetwork {
     if (isName && !mesh.resolvesNames()) {
       return new Attempt(PortState.UNRESOLVED, Optional.empty(), isLocal);
     }
+    Optional<PortState> failure = mesh.disturbances().connectionFailure().filter(_ -> !isLocal);
+    if (failure.isPresent()) {
+      waited = waited.plus(failure.get() == PortState.SILENT ? within : Duration.ZERO);
+      return new Attempt(failure.get(), Optional.empty(), false);
+    }
     Optional<StoredObject> agentsPod =
         podOf(host)
             .filter(
@@ -195,10 +200,14 @@ final class SimulatedNetwork implements PodNetwork {
         return new InfoReply.Closed();
       }
       Server server = process.get().server();
-      if (servers.isSilent(server) || (!isLocal && isSeparatedFrom(server))) {
+      Duration delay = mesh.disturbances().delayOf(server).minus(waited);
+      if (servers.isSilent(server)
+          || (!isLocal && isSeparatedFrom(server))
+          || delay.compareTo(within) > 0) {
         waited = waited.plus(within);
         return new InfoReply.Silence();
       }
+      waited = waited.plus(delay.isPositive() ? delay : Duration.ZERO);
       if (command.startsWith("set-config:")) {
         beforeAction.run();
       }

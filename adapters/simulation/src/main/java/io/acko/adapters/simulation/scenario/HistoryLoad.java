@@ -119,6 +119,13 @@ final class HistoryLoad {
     }
   }
 
+  /** Deletes a random key, and writes another, as a session store does. */
+  void replaceOneKey() {
+    history.checkIfComplete();
+    delete(key(random.nextInt(KEYS)));
+    write(key(random.nextInt(KEYS)), Duration.ZERO);
+  }
+
   private void repeat() {
     history.checkIfComplete();
     String key = key(random.nextInt(KEYS));

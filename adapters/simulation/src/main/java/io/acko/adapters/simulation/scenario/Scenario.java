@@ -63,6 +63,12 @@ public record Scenario(
         .withSlowMigrationsIf(seed % 3 == 0);
   }
 
+  /** Migrations are slow in most seeds, so that a pod waits and is filled for a while. */
+  public static Scenario busy(long seed) {
+    return new Scenario(seed, Profile.BUSY, Optional.of(CrashPlan.NEVER))
+        .withSlowMigrationsIf(seed % 3 != 0);
+  }
+
   public static Scenario specFuzz(long seed) {
     return new Scenario(seed, Profile.SPEC_FUZZ, Optional.empty());
   }
@@ -98,6 +104,7 @@ public record Scenario(
       case DURABILITY -> durability(seed);
       case CHAOS -> chaos(seed);
       case DELETES -> deletes(seed);
+      case BUSY -> busy(seed);
       case SPEC_FUZZ -> specFuzz(seed);
       case ROUTINE ->
           new Scenario(seed, profile, Optional.of(CrashPlan.NEVER))
@@ -169,6 +176,7 @@ public record Scenario(
               MISTAKES,
               POLICIES,
               DELETES,
+              BUSY,
               BACKUPS ->
               true;
           default -> false;
@@ -208,6 +216,8 @@ public record Scenario(
      * deletes and truncates records.
      */
     DELETES,
+    /** One pod stops at a time, beside stalls and short network faults. Deletes must last. */
+    BUSY,
     /**
      * Scheduled backups and restores, while servers crash, records are lost or the backup store
      * fails.

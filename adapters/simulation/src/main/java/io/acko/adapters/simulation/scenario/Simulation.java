@@ -154,7 +154,7 @@ public final class Simulation implements OperatorListener {
     }
     requireQuiet();
     writes.requireAll();
-    if (onlyEdits) {
+    if (onlyEdits || scenario.profile() == Profile.BUSY) {
       load.requireNoLoss();
     }
     oracles.requireRuntimeConfig(env);
@@ -206,6 +206,7 @@ public final class Simulation implements OperatorListener {
         oracles.checkMetadata(env);
         DeletesWorkload.run(env, load);
       }
+      case BUSY -> BusyWorkload.run(env, load);
       case DURABILITY -> {
         oracles.checkMetadata(env);
         DurabilityWorkload.run(env, load);
@@ -235,6 +236,7 @@ public final class Simulation implements OperatorListener {
         || scenario.profile() == Profile.MISTAKES
         || scenario.profile() == Profile.POLICIES
         || scenario.profile() == Profile.DELETES
+        || scenario.profile() == Profile.BUSY
         || scenario.profile() == Profile.ROUTINE;
   }
 

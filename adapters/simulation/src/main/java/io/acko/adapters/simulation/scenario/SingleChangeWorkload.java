@@ -74,6 +74,7 @@ final class SingleChangeWorkload {
           POLICIES,
           DURABILITY,
           DELETES,
+          BUSY,
           BACKUPS,
           ROUTINE ->
           throw new IllegalArgumentException(change.name());

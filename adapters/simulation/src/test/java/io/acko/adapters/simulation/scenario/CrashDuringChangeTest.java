@@ -47,6 +47,7 @@ class CrashDuringChangeTest {
             Profile.POLICIES,
             Profile.DURABILITY,
             Profile.DELETES,
+            Profile.BUSY,
             Profile.BACKUPS,
             Profile.ROUTINE));
   }

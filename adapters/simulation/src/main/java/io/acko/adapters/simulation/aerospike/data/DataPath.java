@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -25,6 +26,7 @@ public final class DataPath {
   private final NodeNamespace asked;
   private final boolean masterCommits;
   private final long opened;
+  private final Runnable onDeleteTimeout;
 
   /**
    * Creates a connection.
@@ -32,8 +34,11 @@ public final class DataPath {
    * @param asked the node that the client is connected to
    * @param masterCommits whether to acknowledge without waiting for replicas
    * @param opened the current time in milliseconds
+   * @param onDeleteTimeout wakes the agents, which notice such a timeout
    */
-  public DataPath(NodeNamespace asked, boolean masterCommits, long opened) {
+  public DataPath(
+      NodeNamespace asked, boolean masterCommits, long opened, Runnable onDeleteTimeout) {
+    this.onDeleteTimeout = onDeleteTimeout;
     this.asked = asked;
     this.masterCommits = masterCommits;
     this.opened = opened;
@@ -129,7 +134,23 @@ public final class DataPath {
     // Duplicate resolution stores the winning version on the master first.
     partition.copyOf(master).put(name, record.get());
     master.countDelete();
-    return replicate(partition, record.get().generation(), copy -> copy.remove(name));
+    Write outcome = replicate(partition, record.get().generation(), copy -> copy.remove(name));
+    if (outcome instanceof Write.InDoubt) {
+      master.countDeleteTimeout(opened);
+      onDeleteTimeout.run();
+    }
+    return outcome;
+  }
+
+  /**
+   * Lets a delete that has timed out reach the replicas only now. They do not compare times, so
+   * they also drop a newer record ({@code replica_write.c}).
+   */
+  public void deliverLateDelete(String set, String key) {
+    Partition partition = partition(Objects.requireNonNull(asked.partitionTable()), set, key);
+    partition.places().stream()
+        .filter(replica -> replica != partition.working())
+        .forEach(replica -> partition.copyOf(replica).remove(name(set, key)));
   }
 
   /** Runs a change on the record's partition if its master can be reached. */
@@ -139,7 +160,7 @@ public final class DataPath {
       return new Write.Rejected(Write.UNAVAILABLE);
     }
     Partition partition = partition(table, set, key);
-    return answers(partition.working())
+    return answers(partition.working()) && !partition.working().node().isStalled(opened)
         ? change.apply(partition)
         : new Write.InDoubt("the master does not answer");
   }
@@ -160,7 +181,7 @@ public final class DataPath {
           && !replica.node().isOutOfBlocks(replica.namespace())) {
         change.accept(partition.copyOf(replica));
       }
-      all &= answers(replica);
+      all &= answers(replica) && !replica.node().isStalled(opened);
     }
     return all || masterCommits
         ? new Write.Acked(generation)

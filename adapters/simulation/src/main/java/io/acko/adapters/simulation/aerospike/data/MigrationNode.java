@@ -39,6 +39,9 @@ public interface MigrationNode {
   /** Called when the node's partition map changes. */
   void mapChanged();
 
+  /** Returns whether the process makes no progress at {@code now}, given in milliseconds. */
+  boolean isStalled(long now);
+
   /** Returns whether large packets between this node and its peers are lost. */
   boolean losesLargePackets();
 }

@@ -27,6 +27,8 @@ public final class NodeNamespace {
   private long writes;
   private long writeErrors;
   private long writeTimeouts;
+  private long deleteTimeouts;
+  private long deleteTimedOutAt = Long.MIN_VALUE;
   private long expired;
   private long evicted;
   private long nonExpirable;
@@ -212,6 +214,21 @@ public final class NodeNamespace {
     writeTimeouts++;
   }
 
+  /** Returns the deletes that a replica has not acknowledged since the process started. */
+  public long deleteTimeouts() {
+    return deleteTimeouts;
+  }
+
+  /** Returns whether such a delete was at or after this time, in milliseconds. */
+  public boolean hasDeleteTimeoutSince(long time) {
+    return deleteTimedOutAt >= time;
+  }
+
+  void countDeleteTimeout(long now) {
+    deleteTimeouts++;
+    deleteTimedOutAt = now;
+  }
+
   void countWrite() {
     writes++;
   }
@@ -287,6 +304,11 @@ public final class NodeNamespace {
   /** Returns the local copy of a record, whether or not this node owns it. */
   public Optional<StoredRecord> record(String set, String key) {
     return copies[Digest160.partition(set, key) % copies.length].get(DataPath.name(set, key));
+  }
+
+  /** Returns the records of the local replica, without the bulk records. */
+  public int records(int partition) {
+    return copies[partition].size();
   }
 
   /** Returns the printed partition version, or zeros if there is no replica. */

@@ -34,6 +34,7 @@ final class NamespaceReport {
           "smd_evict_void_time",
           "truncate_lut",
           "client_delete_success",
+          "client_delete_timeout",
           "client_write_success",
           "client_write_error",
           "client_write_timeout",
@@ -131,6 +132,7 @@ final class NamespaceReport {
             Math.max(0, server.evictionCutoff(nodeNamespace.namespace()) / 1_000 - EPOCH))
         .set("truncate_lut", nodeNamespace.truncationMark(""))
         .set("client_delete_success", nodeNamespace.deletes())
+        .set("client_delete_timeout", nodeNamespace.deleteTimeouts())
         .set("client_write_success", nodeNamespace.writes())
         .set("client_write_error", nodeNamespace.writeErrors())
         .set("client_write_timeout", nodeNamespace.writeTimeouts())

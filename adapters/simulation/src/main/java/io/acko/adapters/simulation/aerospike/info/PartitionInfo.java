@@ -34,7 +34,7 @@ final class PartitionInfo {
         text.append(':').append(Math.max(0, replica)).append(":0:");
         boolean working = table.working(i).equals(server.id());
         text.append(working ? server.id() + ":0" : "0:" + table.working(i));
-        text.append(":0:0:0:0:0:0:1:");
+        text.append(":0:0:0:").append(nodeNamespace.records(i)).append(":0:0:1:");
         text.append(version).append(':').append(version).append(';');
       }
     }

@@ -30,6 +30,7 @@ public final class Mesh {
   private final List<Server> running = new ArrayList<>();
   private final DiskStore diskStore;
   private final OrphanState orphans = new OrphanState(this);
+  private final Disturbances disturbances = new Disturbances(this);
   private BulkRecords bulk = BulkRecords.none();
   private final Map<String, BulkRecords> bulkByNamespace = new TreeMap<>();
   private long recordBytes = StorageUsage.RECORD_BYTES;
@@ -175,7 +176,9 @@ public final class Mesh {
     return server.isOpen() && server.clusterView().partitionGeneration() >= 0
         ? server
             .nodeNamespace(namespace)
-            .map(nodeNamespace -> new DataPath(nodeNamespace, masterCommits, now))
+            .map(
+                nodeNamespace ->
+                    new DataPath(nodeNamespace, masterCommits, now, time::noteActivity))
         : Optional.empty();
   }
 
@@ -234,6 +237,7 @@ public final class Mesh {
    */
   public void resolveNoNames(long until) {
     namesUnresolvedUntil = until;
+    listeners.forEach(listener -> listener.disturbed(until));
   }
 
   /**
@@ -295,6 +299,10 @@ public final class Mesh {
       case "cluster-name" -> renamed(server);
       default -> after(untilCheck(server), () -> checkRoom(server));
     }
+  }
+
+  public Disturbances disturbances() {
+    return disturbances;
   }
 
   /** Returns whether DNS lookups succeed. */

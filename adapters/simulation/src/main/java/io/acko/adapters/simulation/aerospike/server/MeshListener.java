@@ -26,6 +26,9 @@ public interface MeshListener {
   /** Called when a network or DNS fault keeps a server from its peers. */
   default void isolated(Server server) {}
 
+  /** Called when pods get late responses or none, until the given time in milliseconds. */
+  default void disturbed(long until) {}
+
   /** Called when a server has made its cluster evict records. */
   default void evicted(Server server) {}
 

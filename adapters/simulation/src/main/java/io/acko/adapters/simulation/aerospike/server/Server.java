@@ -30,6 +30,7 @@ public final class Server implements MigrationNode {
   private @Nullable HeartbeatGroup heartbeatGroup;
   private boolean cutOff;
   private boolean losesLargePackets;
+  private long stalledUntil = Long.MIN_VALUE;
   private boolean open;
   private boolean ended;
   private List<String> stopWrites = List.of();
@@ -360,6 +361,15 @@ public final class Server implements MigrationNode {
   @Override
   public String toString() {
     return id.toString();
+  }
+
+  @Override
+  public boolean isStalled(long now) {
+    return now < stalledUntil;
+  }
+
+  void stall(long until) {
+    stalledUntil = until;
   }
 
   @Override
