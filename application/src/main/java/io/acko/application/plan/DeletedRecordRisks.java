@@ -18,7 +18,6 @@ import io.acko.domain.status.PersistedOperatorState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -76,37 +75,14 @@ public final class DeletedRecordRisks {
   /** Returns the cause for each namespace whose pods no longer start empty because of the edit. */
   private static Map<String, String> endedProtections(SafetyContext before, SafetyContext desired) {
     Map<String, String> causes = new TreeMap<>();
-    List<String> inFilesBefore = inFiles(before);
-    for (String name : inFiles(desired)) {
-      if (!inFilesBefore.contains(name) || causeOfKeeping(before, name).isEmpty()) {
-        causeOfKeeping(desired, name).ifPresent(cause -> causes.put(name, cause));
+    List<String> inFilesBefore = SurplusNamespaces.inFiles(before);
+    for (String name : SurplusNamespaces.inFiles(desired)) {
+      if (!inFilesBefore.contains(name)
+          || SurplusNamespaces.causeOfKeeping(before, name).isEmpty()) {
+        SurplusNamespaces.causeOfKeeping(desired, name).ifPresent(cause -> causes.put(name, cause));
       }
     }
     return causes;
-  }
-
-  /** Unlike {@link #stored}, this includes an emptyDir, which outlives a crash of the container. */
-  private static List<String> inFiles(SafetyContext facts) {
-    return NamespaceStorage.of(facts.spec(), facts.observed().names())
-        .filter(storage -> !storage.files().isEmpty() && !storage.startsEmpty())
-        .map(NamespaceStorage::name)
-        .toList();
-  }
-
-  /** Returns why the spec makes the pods keep their storage, or empty if they can start empty. */
-  private static Optional<String> causeOfKeeping(SafetyContext facts, String namespace) {
-    LifecycleSettings lifecycle = facts.spec().lifecycle();
-    if (lifecycle.keepsOnRestart()) {
-      return Optional.of("spec.lifecycle.onPlannedRestart is Keep");
-    }
-    if (lifecycle.cacheNamespaces().contains(namespace)) {
-      return Optional.of("spec.lifecycle.cacheNamespaces lists this namespace");
-    }
-    if (NamespaceStorage.of(facts.spec(), facts.observed().names())
-        .anyMatch(storage -> storage.name().equals(namespace) && storage.files().isEmpty())) {
-      return Optional.of("some pods keep this namespace only in memory");
-    }
-    return SurplusNamespaces.obstacle(facts, namespace);
   }
 
   private static ChangeRisk afterChange(String namespace, String cause) {

@@ -760,6 +760,24 @@ public enum PersistedKey {
       "a pod",
       Writer.SERVER_CONTAINER,
       "Says why the pod kept the records of each Aerospike namespace at its last start."),
+  NEXT_STARTS(
+      Kind.POD_FILE,
+      "/etc/aerospike/next-starts",
+      "a pod",
+      Writer.SERVER_CONTAINER,
+      "Says whether the pod's notes would let each Aerospike namespace start empty."),
+  LOST_PARTITIONS(
+      Kind.POD_FILE,
+      "/etc/aerospike/lost-partitions",
+      "a pod",
+      Writer.SERVER_CONTAINER,
+      "Names the last cluster in which the server found no copy of some partitions."),
+  CLUSTER_BEFORE_FILL(
+      Kind.POD_FILE,
+      "/etc/aerospike/cluster-before-fill",
+      "a pod",
+      Writer.SERVER_CONTAINER,
+      "Lists the servers that held every replica when the pod started empty."),
   MISSED_WRITES(
       Kind.POD_FILE,
       "/etc/aerospike/missed-writes",

@@ -39,17 +39,9 @@ public final class AgentPort {
         .findFirst();
   }
 
-  /**
-   * Returns the agents whose state can add to the status: those of unready pods, and of pods that
-   * may have loaded deleted records. A healthy cluster has none.
-   */
+  /** Returns the agents that may respond. */
   public static List<AerospikeEndpoint> toQuery(ObservedCluster observed) {
-    List<String> reported =
-        observed.storedState().disruption().deletes().report().stream()
-            .flatMap(report -> report.pods().stream())
-            .toList();
     return observed.pods().stream()
-        .filter(pod -> !pod.ready() || reported.contains(pod.name()))
         .filter(pod -> pod.hasAgent() && !pod.terminating() && !observed.isOnLostNode(pod))
         .flatMap(pod -> endpoint(observed.withLastValidSpec().spec(), pod).stream())
         .toList();

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -18,14 +19,21 @@ import java.util.stream.Stream;
  * {@link #COMMAND} with one line of JSON, and accepts no other command.
  *
  * <p>Agents of several releases share a cluster, so a reader ignores unknown fields. No state
- * permits an erasure or a disruption.
+ * permits an erasure, or replaces a safety check.
  *
  * @param pod the pod's name. An address can pass to another pod, so the reader compares it
  * @param awaited what delays the start of the server
  * @param kept why the pod kept its stored records at its last start, by Aerospike namespace
+ * @param nextStarts what would happen if the server stopped now, by Aerospike namespace
+ * @param losses the last rebalance that found no copy of some partitions, by Aerospike namespace
  */
 public record AgentState(
-    String pod, Server server, Optional<AgentWait> awaited, SortedMap<String, String> kept) {
+    String pod,
+    Server server,
+    Optional<AgentWait> awaited,
+    SortedMap<String, String> kept,
+    SortedMap<String, NextStart> nextStarts,
+    SortedMap<String, LostPartitions> losses) {
   public static final String COMMAND = InfoCommands.AGENT_STATE.text();
 
   /** Limits each text from an agent, because it ends up in the status. */
@@ -43,6 +51,18 @@ public record AgentState(
 
   public AgentState {
     kept = ImmutableSortedMap.copyOf(kept);
+    nextStarts = ImmutableSortedMap.copyOf(nextStarts);
+    losses = ImmutableSortedMap.copyOf(losses);
+  }
+
+  /** Describes an agent that has not watched a server yet. */
+  public AgentState(
+      String pod, Server server, Optional<AgentWait> awaited, SortedMap<String, String> kept) {
+    this(pod, server, awaited, kept, new TreeMap<>(), new TreeMap<>());
+  }
+
+  public Optional<NextStart> nextStart(String namespace) {
+    return Optional.ofNullable(nextStarts.get(namespace));
   }
 
   /** Returns what the pod waits for, if the wait is of this kind. */
@@ -62,6 +82,8 @@ public record AgentState(
             .put("server", server.name())
             .putText("waitsFor", awaited.map(AgentWait::line))
             .putUnlessEmpty("kept", JsonObject.ofTexts(kept))
+            .putUnlessEmpty("nextStarts", texts(nextStarts, NextStart::name))
+            .putUnlessEmpty("losses", texts(losses, LostPartitions::text))
             .build());
   }
 
@@ -75,7 +97,29 @@ public record AgentState(
     return Stream.of(Server.values())
         .filter(server -> fields.has("pod", expectedPod) && fields.has("server", server.name()))
         .findFirst()
-        .map(server -> new AgentState(expectedPod, server, awaited, kept));
+        .map(
+            server ->
+                new AgentState(
+                    expectedPod,
+                    server,
+                    awaited,
+                    kept,
+                    parseEach(fields.map("nextStarts").texts(), NextStart::parse),
+                    parseEach(fields.map("losses").texts(), LostPartitions::parse)));
+  }
+
+  /** Reads one text for each Aerospike namespace, and leaves out those that are not valid. */
+  public static <T> SortedMap<String, T> parseEach(
+      Map<String, String> texts, Function<String, Optional<T>> parser) {
+    SortedMap<String, T> values = new TreeMap<>();
+    texts.forEach((name, text) -> parser.apply(text).ifPresent(value -> values.put(name, value)));
+    return values;
+  }
+
+  private static <T> JsonObject texts(Map<String, T> values, Function<T, String> printer) {
+    SortedMap<String, String> texts = new TreeMap<>();
+    values.forEach((name, value) -> texts.put(name, printer.apply(value)));
+    return JsonObject.ofTexts(texts);
   }
 
   /** Reads the responses of several pods, and leaves out each pod without a valid one. */

@@ -1,5 +1,6 @@
 package io.acko.domain.observation;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -38,11 +39,13 @@ public record AgentWait(Kind kind, String text) {
         "waits, because no other server answers on its heartbeat port, and " + obstacle);
   }
 
-  public static AgentWait forCopies(String namespace) {
+  /** Describes the wait for the proof, given the pods whose servers do not respond to this one. */
+  public static AgentWait forCopies(String namespace, List<String> silent) {
     return new AgentWait(
         Kind.COPIES,
         "waits until the other servers have copied its records of namespace %s, so that it can start empty"
-            .formatted(namespace));
+                .formatted(namespace)
+            + (silent.isEmpty() ? "" : "; it gets no response from " + String.join(", ", silent)));
   }
 
   /** Describes the wait of a refill, given the reason from {@code RefillWait}. */

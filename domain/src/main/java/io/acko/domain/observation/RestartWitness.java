@@ -32,6 +32,27 @@ public record RestartWitness(
    * @param uptime how long it had run at {@code time}
    */
   public record Member(String host, int generation, Duration uptime, Instant time) {
+    /**
+     * How much later than in the witness a process may seem to have started. Uptimes are rounded.
+     */
+    private static final Duration LATER_START = Duration.ofSeconds(3);
+
+    /**
+     * How far the clock of the pod's new machine may be behind. The pod recognizes a server process
+     * by its start time, and a slow clock could hide a restart.
+     */
+    private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(10);
+
+    /** Returns whether a server with this uptime, read between these two times, is this process. */
+    public boolean isSameProcess(Duration uptimeNow, Instant askedAt, Instant answeredAt) {
+      long started = time.getEpochSecond() - uptime.toSeconds();
+      long earliestStart = askedAt.getEpochSecond() - uptimeNow.toSeconds();
+      long latestStart = answeredAt.getEpochSecond() - uptimeNow.toSeconds();
+      return uptimeNow.compareTo(uptime) >= 0
+          && earliestStart - started <= LATER_START.toSeconds()
+          && started - latestStart <= CLOCK_TOLERANCE.toSeconds();
+    }
+
     private String text() {
       return host + " " + generation + " " + uptime.toSeconds() + " " + time.getEpochSecond();
     }

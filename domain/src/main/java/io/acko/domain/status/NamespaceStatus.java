@@ -18,6 +18,8 @@ import java.util.Optional;
  * @param records the number of records in the whole cluster, not counting replicas. Small changes
  *     may be ignored
  * @param migratingPartitions what all nodes together have left to send or receive
+ * @param deletesAfterCrash what the crash of a pod would do to the deleted records now, as the end
+ *     of a sentence about them; empty if the namespace has no data files or devices
  */
 public record NamespaceStatus(
     int usedPercent,
@@ -29,7 +31,8 @@ public record NamespaceStatus(
     Optional<Reason> warning,
     long records,
     long migratingPartitions,
-    DiskPeak diskPeak) {
+    DiskPeak diskPeak,
+    Optional<String> deletesAfterCrash) {
 
   /**
    * The highest disk usage seen so far; small increases are ignored. A starting server can load
@@ -84,7 +87,28 @@ public record NamespaceStatus(
         warning,
         allRecords,
         migrating,
-        peak);
+        peak,
+        deletesAfterCrash);
+  }
+
+  public NamespaceStatus withDeletesAfterCrash(Optional<String> outlook) {
+    return new NamespaceStatus(
+        usedPercent,
+        limitPercent,
+        totalBytes,
+        stopWrites,
+        stopWritesPods,
+        fullSets,
+        warning,
+        records,
+        migratingPartitions,
+        diskPeak,
+        outlook);
+  }
+
+  /** Describes {@link #deletesAfterCrash} in one line. */
+  public Optional<String> deletesSummary() {
+    return deletesAfterCrash.map(outlook -> "if a pod crashed now, deleted records " + outlook);
   }
 
   /** Describes the usage in one line. */

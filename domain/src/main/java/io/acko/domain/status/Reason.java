@@ -285,7 +285,7 @@ public enum Reason implements ApiEnum {
   DELETED_RECORDS_WOULD_RETURN(
       "DeletedRecordsWouldReturn",
       Category.BLOCKED,
-      "records were deleted or truncated, and a restart would bring them back: the other pods have no room to copy the pod's records, so the pod cannot start empty",
+      "records were deleted or truncated, and a restart would bring them back: the pod cannot start empty, because the other pods have no room to copy its records, or may lack one of them",
       "add pods, so that the copies fit; or " + KnownDeletes.REFILL_OR_KEEP,
       consent(LastResort.DELETES_RETURN)),
   SPEC_WOULD_LOSE_DATA(
@@ -722,7 +722,7 @@ public enum Reason implements ApiEnum {
       "DeletedRecordsMayHaveReturned",
       Category.DELETED_RECORDS,
       "records were deleted or truncated, and a server has since started from files that may still have them; this is reported until you acknowledge it",
-      "repeat the deletes that matter to your application, refill the pods with acko restart --refill so that those records cannot return again, and then acknowledge this report with the annotation acko.io/acknowledge-deleted-records"),
+      "write each key whose delete matters to your application and delete it again, refill the pods with acko restart --refill so that those records cannot return again, and then acknowledge this report with the annotation acko.io/acknowledge-deleted-records"),
   NODES_LOST(
       "NodesLost",
       Category.FEWER_REPLICAS,
@@ -882,6 +882,11 @@ public enum Reason implements ApiEnum {
       Category.WAITING,
       "it is not known yet whether the records fit during a change",
       "wait, or make the change that the message proposes; if the usage of an Aerospike node stays unknown, repair that node"),
+  DELETE_IN_DOUBT(
+      "DeleteInDoubt",
+      Category.WAITING,
+      "a delete has timed out, and the pod cannot start empty until its agent has compared the record counts of the replicas",
+      "wait; this normally takes a few seconds"),
   HOLD_NOT_PREPARED(
       "HoldNotPrepared",
       Category.WAITING,

@@ -126,7 +126,7 @@ public final class ScriptedNode {
     if (request.equals("cluster-stable:ignore-migrations=true")) {
       rounds.release();
     }
-    if (request.startsWith("cluster-stable")) {
+    if (request.startsWith("cluster-stable") && !values.containsKey(request)) {
       return values.getOrDefault("cluster-stable", values.getOrDefault("cluster_key", ""));
     }
     return values.getOrDefault(request, fields());

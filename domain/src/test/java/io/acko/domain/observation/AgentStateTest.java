@@ -2,6 +2,7 @@ package io.acko.domain.observation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -64,7 +65,7 @@ class AgentStateTest {
 
   @Test
   void waitIsFoundOnlyByItsKind() {
-    AgentWait wait = AgentWait.forCopies("test");
+    AgentWait wait = AgentWait.forCopies("test", List.of());
     AgentState state =
         new AgentState(POD, AgentState.Server.NOT_STARTED, Optional.of(wait), new TreeMap<>());
 

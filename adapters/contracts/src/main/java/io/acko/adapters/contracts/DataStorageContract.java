@@ -48,7 +48,7 @@ public abstract class DataStorageContract {
     assertThat(storage().write(path, 0, bytes("x"))).isFalse();
     assertThat(storage().zero(path, 0, 1)).isFalse();
     assertThat(storage().truncate(path)).isFalse();
-    storage().flushInBackground(path);
+    assertThat(storage().flush(path)).isFalse();
 
     assertThat(storage().kind(path)).isEqualTo(StorageKind.ABSENT);
     assertThat(storage().size(path)).isEmpty();
@@ -76,7 +76,7 @@ public abstract class DataStorageContract {
     assertThat(storage().write(path, 1, bytes("EC"))).isTrue();
     assertThat(storage().zero(path, 4, 2)).isTrue();
     assertThat(storage().zero(path, 0, 0)).isTrue();
-    storage().flushInBackground(path);
+    assertThat(storage().flush(path)).isTrue();
 
     assertThat(text(path, 0, PAGE)).isEqualTo("rECo\0\0s");
   }

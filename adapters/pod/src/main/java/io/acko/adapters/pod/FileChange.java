@@ -25,4 +25,13 @@ interface FileChange {
       channel.force(true);
     }
   }
+
+  /**
+   * Like {@link #sync}, but spares the file system a commit for a mere change of the file's times.
+   */
+  static void syncContent(Path path) throws IOException {
+    try (FileChannel channel = FileChannel.open(path)) {
+      channel.force(false);
+    }
+  }
 }

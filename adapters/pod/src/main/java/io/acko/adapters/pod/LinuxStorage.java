@@ -153,10 +153,8 @@ final class LinuxStorage implements DataStorage {
   }
 
   @Override
-  public void flushInBackground(String path) {
-    if (isStorage(path)) {
-      Thread.ofPlatform().daemon().start(() -> FileChange.succeeds(path, FileChange::sync));
-    }
+  public boolean flush(String path) {
+    return isStorage(path) && FileChange.succeeds(path, FileChange::syncContent);
   }
 
   @Override

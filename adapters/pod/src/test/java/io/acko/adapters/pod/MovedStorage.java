@@ -68,9 +68,9 @@ final class MovedStorage implements DataStorage {
   }
 
   @Override
-  public void flushInBackground(String path) {
-    beforeChange.accept("flushInBackground " + path);
-    real.flushInBackground(local(path));
+  public boolean flush(String path) {
+    beforeChange.accept("flush " + path);
+    return real.flush(local(path));
   }
 
   @Override

@@ -5,21 +5,22 @@ import io.acko.application.pod.PodTask;
 import io.acko.application.pod.state.AgentNotes;
 import io.acko.application.pod.state.AgentQuery;
 import io.acko.application.pod.witness.MemberQuery;
-import io.acko.domain.observation.AgentState;
+import io.acko.domain.aerospike.info.HostAndPort;
 import io.acko.domain.observation.AgentWait;
+import io.acko.domain.pod.PortState;
+import io.acko.domain.pod.start.MemberEntries;
 import io.acko.domain.pod.surplus.Claim;
 import io.acko.domain.pod.surplus.SurplusProof;
 import io.acko.domain.pod.surplus.WitnessChoice;
-import io.acko.domain.pod.witness.MemberReport;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/**
- * Questions the members of a witness. The result is empty for a proof, or says why there is none.
- */
-final class AwaitProof implements PodTask<Optional<String>> {
+/** Questions the members of a witness until the {@link SurplusProof} has a result. */
+final class AwaitProof implements PodTask<SurplusProof.Result> {
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+
   private final PodPorts ports;
   private final BooleanSupplier isAllowed;
   private SurplusProof proof;
@@ -36,42 +37,53 @@ final class AwaitProof implements PodTask<Optional<String>> {
   }
 
   @Override
-  public Next<Optional<String>> step() {
+  public Next<SurplusProof.Result> step() {
     if (!isAllowed.getAsBoolean()) {
-      return new Done<>(Optional.of(WitnessChoice.NOT_ALLOWED));
+      return new Done<>(new SurplusProof.Failed(WitnessChoice.NOT_ALLOWED));
     }
-    return switch (proof.after(ask(), ports.clock().elapsed())) {
-      case SurplusProof.Proven _ -> new Done<>(Optional.empty());
-      case SurplusProof.Failed(String reason) -> new Done<>(Optional.of(reason));
+    return switch (proof.after(ask(proof.member().host()), ports.clock().elapsed())) {
+      case SurplusProof.Result result -> new Done<>(result);
       case SurplusProof.NextMember(SurplusProof next) -> {
         proof = next;
         yield new ContinueWith<>(this);
       }
-      case SurplusProof.NextRound(SurplusProof next, Duration pause) -> {
+      case SurplusProof.NextRound(SurplusProof next, Duration pause, List<String> silent) -> {
         proof = next;
-        announceWait();
+        announceWait(silent);
         yield new Wait<>(pause);
       }
     };
   }
 
-  private SurplusProof.Answer ask() {
+  private SurplusProof.Answer ask(String host) {
     Instant askedAt = ports.clock().wallTime();
-    String host = proof.member().host();
-    Optional<MemberReport> report = MemberQuery.ask(ports, host);
-    Instant answeredAt = ports.clock().wallTime();
-    Optional<AgentState> agent = report.isEmpty() ? AgentQuery.ask(ports, host) : Optional.empty();
-    return new SurplusProof.Answer(report, askedAt, answeredAt, agent);
+    return MemberQuery.ask(ports, host)
+        .<SurplusProof.Answer>map(
+            report -> new SurplusProof.Response(report, askedAt, ports.clock().wallTime()))
+        .orElseGet(() -> new SurplusProof.Silence(AgentQuery.ask(ports, host), canBeJoined(host)));
   }
 
-  private void announceWait() {
-    new AgentNotes(ports).waitFor(AgentWait.forCopies(proof.claim().namespace()));
+  /** All seeds have the same heartbeat port. Without a seed, the pod cannot test it. */
+  private boolean canBeJoined(String host) {
+    return ports.ownConf().seeds().stream()
+        .limit(1)
+        .allMatch(
+            seed -> {
+              try (var member =
+                  ports.network().connect(new HostAndPort(host, seed.port()), CONNECT_TIMEOUT)) {
+                return member.state() == PortState.OPEN;
+              }
+            });
+  }
+
+  private void announceWait(List<String> silent) {
+    String namespace = proof.claim().namespace();
+    List<String> pods = silent.stream().map(MemberEntries::podOf).toList();
+    new AgentNotes(ports).waitFor(AgentWait.forCopies(namespace, pods));
     if (WaitingNote.write(ports)) {
       ports
           .log()
-          .say(
-              "waiting until the other servers have copied the records of namespace "
-                  + proof.claim().namespace());
+          .say("waiting until the other servers have copied the records of namespace " + namespace);
     }
   }
 }

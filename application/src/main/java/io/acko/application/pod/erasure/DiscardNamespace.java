@@ -11,25 +11,47 @@ import io.acko.domain.pod.PodPaths;
 import io.acko.domain.pod.StoredNamespace;
 import io.acko.domain.pod.erasure.ErasureRule;
 import io.acko.domain.pod.surplus.Claim;
+import io.acko.domain.pod.surplus.SurplusProof;
 import io.acko.domain.pod.surplus.WitnessChoice;
 import io.acko.domain.pod.witness.StoredNotes;
 import io.acko.domain.pod.witness.StoredWitness;
 import java.util.List;
 import java.util.Optional;
 
-/** Tries the proof with each witness of one namespace. The result says whether it starts empty. */
-final class DiscardNamespace implements PodTask<Boolean> {
+/** Tries the proof with each witness of one namespace. */
+final class DiscardNamespace implements PodTask<DiscardNamespace.Result> {
   private static final String CANNOT_EMPTY = "it cannot empty the storage";
 
   private final PodPorts ports;
   private final StoredNamespace namespace;
   private final Optional<StoredWitness> offer;
+  private final boolean areMembersSilent;
   private final EraseStorage storage;
 
   /** The notes from which the witnesses were chosen. */
   private StoredNotes notes = new StoredNotes(List.of(), false);
 
-  DiscardNamespace(PodPorts ports, StoredNamespace namespace, Optional<StoredWitness> offer) {
+  /**
+   * The pod's decision.
+   *
+   * @param unanswered the witness whose members have not responded
+   */
+  record Result(boolean isEmpty, Optional<StoredWitness> unanswered) {
+    static final Result EMPTY = new Result(true, Optional.empty());
+    static final Result KEPT = new Result(false, Optional.empty());
+  }
+
+  /**
+   * Creates the task.
+   *
+   * @param areMembersSilent whether the pod has just waited in vain for another namespace
+   */
+  DiscardNamespace(
+      PodPorts ports,
+      StoredNamespace namespace,
+      Optional<StoredWitness> offer,
+      boolean areMembersSilent) {
+    this.areMembersSilent = areMembersSilent;
     this.ports = ports;
     this.namespace = namespace;
     this.offer = offer;
@@ -37,7 +59,7 @@ final class DiscardNamespace implements PodTask<Boolean> {
   }
 
   @Override
-  public Next<Boolean> step() {
+  public Next<Result> step() {
     boolean isFinished = true;
     for (String path : namespace.paths()) {
       if (storage.inspect(path).unfinishedErasure().isPresent()) {
@@ -49,7 +71,7 @@ final class DiscardNamespace implements PodTask<Boolean> {
       return keep(CANNOT_EMPTY);
     }
     if (usedPaths().isEmpty()) {
-      return new Done<>(true);
+      return new Done<>(Result.EMPTY);
     }
     if (!isAllowed()) {
       return keep(WitnessChoice.NOT_ALLOWED);
@@ -80,27 +102,46 @@ final class DiscardNamespace implements PodTask<Boolean> {
         namespace.name(), ports.configMapEntry(StartupFiles.SURPLUS_NAMESPACES).orElse(""));
   }
 
-  private Next<Boolean> tryNext(List<StoredWitness> witnesses, String lastReason) {
+  private Next<Result> tryNext(List<StoredWitness> witnesses, String lastReason) {
     if (witnesses.isEmpty()) {
       return keep(lastReason);
     }
     List<StoredWitness> rest = witnesses.subList(1, witnesses.size());
     return switch (Claim.of(ports.pod().name(), namespace.name(), witnesses.getFirst())) {
       case Reading.Unknown<Claim>(String reason) -> tryNext(rest, reason);
-      case Reading.Known<Claim>(Claim claim) -> tryClaim(claim, rest);
+      case Reading.Known<Claim>(Claim claim) -> tryClaim(claim, witnesses);
     };
   }
 
   /** Checks the files first, so that the pod does not wait for a proof that it cannot use. */
-  private Next<Boolean> tryClaim(Claim claim, List<StoredWitness> rest) {
+  private Next<Result> tryClaim(Claim claim, List<StoredWitness> witnesses) {
+    List<StoredWitness> rest = witnesses.subList(1, witnesses.size());
     if (check(claim) instanceof ErasureRule.Refused(String reason)) {
       return tryNext(rest, reason);
     }
+    PodTask<SurplusProof.Result> proof =
+        areMembersSilent
+            ? PodTask.of(new SurplusProof.Unanswered())
+            : new AwaitProof(ports, claim, this::isAllowed);
     return new ContinueWith<>(
-        new AwaitProof(ports, claim, this::isAllowed)
-            .then(
-                failure ->
-                    () -> failure.map(why -> tryNext(rest, why)).orElseGet(() -> erase(claim))));
+        proof.then(
+            result ->
+                () ->
+                    switch (result) {
+                      case SurplusProof.Proven _ -> erase(claim);
+                      case SurplusProof.Failed(String reason) -> tryNext(rest, reason);
+                      case SurplusProof.Unanswered _ -> keepUnanswered(witnesses.getFirst());
+                    }));
+  }
+
+  /** The locks have kept an earlier server away only since {@link #check}. */
+  private Next<Result> keepUnanswered(StoredWitness witness) {
+    noteReason(SurplusProof.NO_RESPONSE);
+    return new Done<>(new Result(false, Optional.of(witness).filter(_ -> areNotesUnchanged())));
+  }
+
+  private boolean areNotesUnchanged() {
+    return new WitnessFiles(ports).read(namespace).equals(notes);
   }
 
   private ErasureRule.Verdict check(Claim claim) {
@@ -110,12 +151,12 @@ final class DiscardNamespace implements PodTask<Boolean> {
   }
 
   /** Checks the files again, because the wait can take hours and a device has no lock. */
-  private Next<Boolean> erase(Claim claim) {
+  private Next<Result> erase(Claim claim) {
     return switch (check(claim)) {
       case ErasureRule.Refused(String reason) -> keep(reason);
       case ErasureRule.Permitted permit -> {
         // The notes were read without the locks, so the last server may have ended them since.
-        if (!new WitnessFiles(ports).read(namespace).equals(notes)) {
+        if (!areNotesUnchanged()) {
           yield keep("the witness has changed");
         }
         if (!markAsEmptied(permit)
@@ -124,7 +165,7 @@ final class DiscardNamespace implements PodTask<Boolean> {
           yield keep(CANNOT_EMPTY);
         }
         say("starts empty, because the other servers hold every replica");
-        yield new Done<>(true);
+        yield new Done<>(Result.EMPTY);
       }
     };
   }
@@ -137,10 +178,14 @@ final class DiscardNamespace implements PodTask<Boolean> {
             file -> ports.files().write(file.path() + PersistedKey.EMPTIED_DATA_FILE.key(), ""));
   }
 
-  private Next<Boolean> keep(String reason) {
+  private Next<Result> keep(String reason) {
+    noteReason(reason);
+    return new Done<>(Result.KEPT);
+  }
+
+  private void noteReason(String reason) {
     say("keeps its records: " + reason);
     new AgentNotes(ports).keep(namespace.name(), reason);
-    return new Done<>(false);
   }
 
   private void say(String outcome) {

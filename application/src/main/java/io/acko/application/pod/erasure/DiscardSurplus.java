@@ -3,6 +3,7 @@ package io.acko.application.pod.erasure;
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
 import io.acko.application.pod.state.AgentNotes;
+import io.acko.application.pod.witness.RecordFillWitness;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.pod.StoredNamespace;
@@ -25,6 +26,7 @@ public final class DiscardSurplus implements PodTask<List<String>> {
   private static final String LOG_PREFIX = "aerospike-surplus: ";
 
   private final PodPorts ports;
+  private boolean areMembersSilent;
 
   public DiscardSurplus(PodPorts ports) {
     this.ports =
@@ -48,18 +50,25 @@ public final class DiscardSurplus implements PodTask<List<String>> {
     for (StoredNamespace namespace : ports.ownConf().storedNamespaces()) {
       all = all.then(empty -> decide(namespace, offer, empty));
     }
-    return new ContinueWith<>(all);
+    return new ContinueWith<>(all.then(this::recordClusterBeforeFill));
+  }
+
+  private PodTask<List<String>> recordClusterBeforeFill(List<String> empty) {
+    new RecordFillWitness(ports).beforeStart(empty);
+    return PodTask.of(empty);
   }
 
   private PodTask<List<String>> decide(
       StoredNamespace namespace, Optional<StoredWitness> offer, List<String> emptyBefore) {
-    return new DiscardNamespace(ports, namespace, offer)
+    return new DiscardNamespace(ports, namespace, offer, areMembersSilent)
         .then(
-            isEmpty -> {
+            result -> {
+              areMembersSilent |= result.unanswered().isPresent();
               ports.storage().releaseLocks();
               new AgentNotes(ports).endWait();
-              List<String> empty = isEmpty ? note(emptyBefore, namespace) : emptyBefore;
-              return new EndWitness(ports, namespace, offer).then(_ -> PodTask.of(empty));
+              List<String> empty = result.isEmpty() ? note(emptyBefore, namespace) : emptyBefore;
+              return new EndWitness(ports, namespace, offer, result.unanswered())
+                  .then(_ -> PodTask.of(empty));
             });
   }
 

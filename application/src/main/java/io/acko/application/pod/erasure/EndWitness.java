@@ -2,19 +2,23 @@ package io.acko.application.pod.erasure;
 
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
+import io.acko.application.pod.state.AgentNotes;
 import io.acko.application.pod.witness.MemberQuery;
 import io.acko.application.pod.witness.UnwatchedMarks;
 import io.acko.application.pod.witness.WitnessFiles;
+import io.acko.domain.observation.NextStart;
+import io.acko.domain.pod.StorageKind;
 import io.acko.domain.pod.StoredNamespace;
 import io.acko.domain.pod.erasure.StorageHeader;
-import io.acko.domain.pod.surplus.SurplusProof;
 import io.acko.domain.pod.surplus.WitnessChoice;
+import io.acko.domain.pod.witness.NoteChange;
 import io.acko.domain.pod.witness.StoredWitness;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Ends the witness of a namespace once the pod has decided, so that it serves only one start.
+ * Ends the witness of a namespace once the pod has decided, so that it serves only one start. A
+ * witness whose members have not responded stays until the server joins a cluster.
  *
  * <p>A note of late deletes ends only when the others have dropped the pod's last server. A server
  * that returns before that sends them none of its records. An unwatched server may have had late
@@ -22,26 +26,37 @@ import java.util.Optional;
  */
 final class EndWitness implements PodTask<Boolean> {
   private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
 
   private final PodPorts ports;
   private final StoredNamespace namespace;
   private final Optional<StoredWitness> offer;
+  private final Optional<StoredWitness> unanswered;
   private final WitnessFiles files;
   private final Duration deadline;
 
-  EndWitness(PodPorts ports, StoredNamespace namespace, Optional<StoredWitness> offer) {
+  EndWitness(
+      PodPorts ports,
+      StoredNamespace namespace,
+      Optional<StoredWitness> offer,
+      Optional<StoredWitness> unanswered) {
+    this.unanswered = unanswered;
     this.ports = ports;
     this.namespace = namespace;
     this.offer = offer;
     this.files = new WitnessFiles(ports);
-    this.deadline = ports.clock().elapsed().plus(SurplusProof.STALL_TIMEOUT);
+    this.deadline = ports.clock().elapsed().plus(LONGEST_WAIT);
   }
 
   @Override
   public Next<Boolean> step() {
     UnwatchedMarks marks = new UnwatchedMarks(ports);
-    if (files.read(namespace).hasLateDeletes()
-        || namespace.paths().stream().anyMatch(marks::isSet)) {
+    boolean isInDoubt =
+        files.read(namespace).hasLateDeletes() || namespace.paths().stream().anyMatch(marks::isSet);
+    if (!isInDoubt && unanswered.filter(this::retain).isPresent()) {
+      return new Done<>(true);
+    }
+    if (isInDoubt) {
       if (!hasMemberOfOldCluster()) {
         files.apply(namespace, WitnessChoice.afterLateDeletes(ports.pod().name(), offer));
       } else if (ports.clock().elapsed().compareTo(deadline) < 0) {
@@ -59,6 +74,16 @@ final class EndWitness implements PodTask<Boolean> {
       marks.remove(namespace);
     }
     return new Done<>(true);
+  }
+
+  /** A server clears the witness of a raw device when it starts. */
+  private boolean retain(StoredWitness witness) {
+    if (ports.storage().kind(namespace.firstPath()) == StorageKind.DEVICE
+        || !files.apply(namespace, new NoteChange.First(witness))) {
+      return false;
+    }
+    new AgentNotes(ports).expect(namespace.name(), NextStart.COULD_BE_EMPTY);
+    return true;
   }
 
   private boolean hasMemberOfOldCluster() {

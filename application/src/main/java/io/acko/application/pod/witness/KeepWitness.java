@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,11 +24,7 @@ import java.util.stream.Stream;
  */
 public final class KeepWitness implements PodTask<Boolean> {
   private static final Duration PERIOD = Duration.ofSeconds(1);
-  private static final Duration MEMBER_TIMEOUT = Duration.ofSeconds(1);
-  private static final String CLUSTER_KEY = "cluster-stable:ignore-migrations=true";
-
-  /** A server's buffers reach the file within {@code flush-max-ms}, by default 1 s. */
-  private static final Duration FLUSH_DELAY = Duration.ofSeconds(2);
+  private static final String STABLE_KEY = "cluster-stable:ignore-migrations=false";
 
   private final PodPorts ports;
   private final OwnServer server;
@@ -41,8 +36,7 @@ public final class KeepWitness implements PodTask<Boolean> {
 
   private ClusterSighting cluster = ClusterSighting.NONE;
   private WitnessAttempts attempts = WitnessAttempts.DUE;
-  private Optional<String> flushedCluster = Optional.empty();
-  private Optional<Duration> flushAt = Optional.empty();
+  private WitnessAttempts fillAttempts = WitnessAttempts.DUE;
   private boolean hasResponded;
   private boolean isWatching;
 
@@ -86,7 +80,6 @@ public final class KeepWitness implements PodTask<Boolean> {
   }
 
   private Next<Boolean> round() {
-    flushIfDue();
     Optional<Integer> minimum =
         server
             .ask("get-config:context=service")
@@ -111,8 +104,11 @@ public final class KeepWitness implements PodTask<Boolean> {
       isWatching = false;
     }
     note(PersistedKey.TIMEOUT_COUNTS, counts());
-    isSettled &= actOnStability(minimum.get());
-    return isSettled && flushAt.isEmpty() ? new Idle<>(PERIOD) : new Wait<>(PERIOD);
+    isSettled &= recordWitness(minimum.get());
+    namespaces.forEach(NamespaceKeeper::announceNextStart);
+    return isSettled && namespaces.stream().noneMatch(NamespaceKeeper::isInDoubt)
+        ? new Idle<>(PERIOD)
+        : new Wait<>(PERIOD);
   }
 
   /** A server opens its port after it has written the headers of its files. */
@@ -135,7 +131,7 @@ public final class KeepWitness implements PodTask<Boolean> {
 
   /** Returns false if the server has not responded. */
   private boolean followCluster() {
-    InfoReply reply = server.ask(CLUSTER_KEY);
+    InfoReply reply = server.ask(OwnServer.CLUSTER_KEY);
     Optional<String> key = reply.clusterKey();
     if (reply.text().isEmpty() || cluster.isStill(key)) {
       return reply.text().isPresent();
@@ -161,8 +157,11 @@ public final class KeepWitness implements PodTask<Boolean> {
     return true;
   }
 
-  /** Returns whether nothing is left to do for the namespace. */
+  /** Returns whether the notes of the namespace are up to date. */
   private boolean checkWrites(NamespaceKeeper keeper, int minimum) {
+    if (keeper.isInDoubt()) {
+      keeper.examineDoubt(cluster, cluster.isStill(server.ask(STABLE_KEY).clusterKey()));
+    }
     InfoReply reply = server.ask("namespace/" + keeper.namespace().name());
     // An error has no fields, so it does not show that each write has all its replicas.
     Optional<InfoFields> fields =
@@ -170,59 +169,28 @@ public final class KeepWitness implements PodTask<Boolean> {
     if (fields.isEmpty()) {
       return false;
     }
-    Duration now = ports.clock().elapsed();
-    if (keeper.onResponse(fields.get(), minimum, cluster, now)) {
+    if (keeper.onResponse(fields.get(), minimum, cluster, ports.clock().elapsed())) {
       attempts = WitnessAttempts.DUE;
+      fillAttempts = WitnessAttempts.DUE;
     }
-    if (keeper.isInQuestion(now) && doAllMembersRespond()) {
-      keeper.onAllMembersResponded();
-    }
-    return keeper.isSettled(now);
-  }
-
-  private boolean doAllMembersRespond() {
-    List<Supplier<Boolean>> questions =
-        ports.peers().stream().<Supplier<Boolean>>map(host -> () -> isMember(host)).toList();
-    return cluster.isCompleteWith(
-        ports.network().inParallel(questions).stream().filter(isMember -> isMember).count());
-  }
-
-  private boolean isMember(String host) {
-    try (var peer = ports.network().connect(ports.pod().serverOn(host), MEMBER_TIMEOUT)) {
-      return cluster.isStill(peer.ask(CLUSTER_KEY, MEMBER_TIMEOUT).clusterKey());
-    }
+    return !keeper.isNoteMissing();
   }
 
   /** Returns whether nothing is left to do until the server reports something new. */
-  private boolean actOnStability(int minimum) {
-    boolean needsFlush = !flushedCluster.equals(cluster.key());
-    if (!needsFlush && !attempts.arePending(minimum)) {
+  private boolean recordWitness(int minimum) {
+    if (!attempts.arePending(minimum)) {
       return true;
     }
-    InfoReply reply = server.ask("cluster-stable:ignore-migrations=false");
-    if (reply.clusterKey().isEmpty()) {
-      return reply.text().isPresent();
+    InfoReply reply = server.ask(STABLE_KEY);
+    if (reply.clusterKey().isPresent()) {
+      attempts = attempts.after(() -> new RecordWitness(ports).run());
+      return !attempts.arePending(minimum);
     }
-    if (needsFlush) {
-      flushedCluster = cluster.key();
-      flushAt = Optional.of(ports.clock().elapsed().plus(FLUSH_DELAY));
+    if (reply.text().isPresent() && cluster.key().isPresent() && fillAttempts.arePending(minimum)) {
+      fillAttempts = fillAttempts.after(() -> new RecordFillWitness(ports).afterJoin());
+      return !fillAttempts.arePending(minimum);
     }
-    if (attempts.arePending(minimum)) {
-      boolean isRecorded = attempts.isDueInThisRound() && new RecordWitness(ports).run();
-      attempts = isRecorded ? WitnessAttempts.SUCCEEDED : attempts.afterRound();
-    }
-    return !attempts.arePending(minimum);
-  }
-
-  /**
-   * A server leaves its writes in the page cache. After a fill, those include records that the next
-   * pod is about to discard.
-   */
-  private void flushIfDue() {
-    if (flushAt.filter(due -> ports.clock().elapsed().compareTo(due) >= 0).isPresent()) {
-      paths().forEach(ports.storage()::flushInBackground);
-      flushAt = Optional.empty();
-    }
+    return reply.text().isPresent();
   }
 
   private Stream<String> paths() {

@@ -8,7 +8,11 @@ import io.acko.domain.pod.InfoReply;
 import io.acko.domain.pod.witness.MemberReport;
 import io.acko.domain.pod.witness.MissedWrites;
 import io.acko.domain.pod.witness.NamespaceReport;
+import io.acko.domain.pod.witness.WitnessRules;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -36,6 +40,25 @@ public final class MemberQuery {
           .responses()
           .flatMap(MemberReport::of);
     }
+  }
+
+  /** Asks the seeds until it has found the other members of a server's cluster. */
+  static List<WitnessRules.Peer> otherMembers(PodPorts ports, MemberReport known) {
+    List<WitnessRules.Peer> members = new ArrayList<>();
+    for (String host : ports.peers()) {
+      if (members.size() < known.size() - 1) {
+        peer(ports, host)
+            .filter(peer -> WitnessRules.isFurtherMember(known, members, peer.report()))
+            .ifPresent(members::add);
+      }
+    }
+    return members;
+  }
+
+  static Optional<WitnessRules.Peer> peer(PodPorts ports, String host) {
+    Instant askedAt = ports.clock().wallTime();
+    return ask(ports, host)
+        .map(report -> new WitnessRules.Peer(host, report, askedAt, ports.clock().wallTime()));
   }
 
   private Optional<MemberReport.Responses> responses() {

@@ -13,6 +13,9 @@ import java.util.Optional;
 final class OwnServer {
   static final Duration USUAL_TIMEOUT = Duration.ofSeconds(4);
 
+  /** Returns the key of the server's cluster, also while it migrates. */
+  static final String CLUSTER_KEY = "cluster-stable:ignore-migrations=true";
+
   private final PodPorts ports;
   private final Duration timeout;
   private Optional<PodNetwork.Connection> connection = Optional.empty();

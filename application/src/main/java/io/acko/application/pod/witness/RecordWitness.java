@@ -5,7 +5,6 @@ import io.acko.domain.pod.PodIdentity;
 import io.acko.domain.pod.StoredNamespace;
 import io.acko.domain.pod.witness.MemberReport;
 import io.acko.domain.pod.witness.WitnessRules;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,7 +27,7 @@ public final class RecordWitness {
     if (own.isEmpty()) {
       return false;
     }
-    List<WitnessRules.Peer> members = otherMembers(own.get());
+    List<WitnessRules.Peer> members = MemberQuery.otherMembers(ports, own.get());
     if (!WitnessRules.areAllStable(own.get(), members)) {
       return false;
     }
@@ -36,24 +35,11 @@ public final class RecordWitness {
     boolean isStored = true;
     for (StoredNamespace namespace : namespaces) {
       isStored &=
-          WitnessRules.ofStableCluster(
+          WitnessRules.ofMembers(
                   ports.pod().name(), namespace.name(), own.get(), members, files.read(namespace))
               .map(change -> files.apply(namespace, change))
               .orElse(true);
     }
     return isStored;
-  }
-
-  private List<WitnessRules.Peer> otherMembers(MemberReport own) {
-    List<WitnessRules.Peer> members = new ArrayList<>();
-    for (String host : ports.peers()) {
-      if (members.size() < own.size() - 1) {
-        MemberQuery.ask(ports, host)
-            .filter(report -> WitnessRules.isFurtherMember(own, members, report))
-            .map(report -> new WitnessRules.Peer(host, report, ports.clock().wallTime()))
-            .ifPresent(members::add);
-      }
-    }
-    return members;
   }
 }

@@ -28,8 +28,8 @@ public interface DataStorage {
   /** Gives a file the size 0. */
   boolean truncate(String path);
 
-  /** Starts to write to the disk what other processes have left in the page cache. */
-  void flushInBackground(String path);
+  /** Waits until what other processes have left in the page cache is on the disk. */
+  boolean flush(String path);
 
   /**
    * Takes the lock of a data file, which a running server holds (flock(2) on an empty file beside

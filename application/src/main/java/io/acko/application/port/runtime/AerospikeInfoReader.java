@@ -26,8 +26,9 @@ public interface AerospikeInfoReader {
       List<AerospikeEndpoint> nodes, Duration timeout);
 
   /**
-   * Queries the agents of pods in parallel. Never throws. Without their states, the status only
-   * explains less, so an implementation need not override this method.
+   * Queries the agents of pods in parallel. Never throws. Without their states, the status explains
+   * less and a restart does not wait for a pod's doubt, so an implementation need not override this
+   * method.
    *
    * @return the state of each agent that has responded, by pod name
    */

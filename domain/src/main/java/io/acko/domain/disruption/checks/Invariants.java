@@ -21,8 +21,10 @@ import static io.acko.domain.disruption.checks.SafetyCheck.MIN_TWO_NODES;
 import static io.acko.domain.disruption.checks.SafetyCheck.NAMESPACES_AGREE;
 import static io.acko.domain.disruption.checks.SafetyCheck.NODES_REACHABLE;
 import static io.acko.domain.disruption.checks.SafetyCheck.NODE_IDS_UNIQUE;
+import static io.acko.domain.disruption.checks.SafetyCheck.NO_LASTING_DOUBT;
 import static io.acko.domain.disruption.checks.SafetyCheck.NO_MIGRATIONS;
 import static io.acko.domain.disruption.checks.SafetyCheck.NO_OTHER_DISRUPTION;
+import static io.acko.domain.disruption.checks.SafetyCheck.NO_RECENT_DOUBT;
 import static io.acko.domain.disruption.checks.SafetyCheck.NO_RECORDS_EVICTED;
 import static io.acko.domain.disruption.checks.SafetyCheck.NO_STOP_WRITES;
 import static io.acko.domain.disruption.checks.SafetyCheck.OTHERS_HOLD_RECORDS;
@@ -75,7 +77,7 @@ import java.util.Set;
  *       STABLE, NO_OTHER_DISRUPTION
  *   <li>{@link #currentCopySurvives}: REPLICA_AVAILABLE, REPLICAS_COMPLETE, REPLICAS_COUNTED,
  *       NO_RECORDS_EVICTED
- *   <li>{@link #noStaleCopyWins}: DELETES_KEPT
+ *   <li>{@link #noStaleCopyWins}: DELETES_KEPT, NO_LASTING_DOUBT, NO_RECENT_DOUBT
  *   <li>{@link #oneCluster}: NODE_IDS_UNIQUE, SIZE, INTEGRITY, MEMBERSHIP, SAME_CLUSTER_KEY,
  *       NAMESPACES_AGREE, REPLICATION_FACTOR_UNCHANGED
  *   <li>{@link #serviceRemains}: NO_STOP_WRITES, UPDATED_PODS_READY, MINIMUM_LOWERED,
@@ -198,7 +200,7 @@ final class Invariants {
       require(LOST_SERVER_GONE, VOLUMES_EXCLUSIVE);
     }
     if (effect.returns() == Returns.AS_SPECIFIED && !effect.repairs()) {
-      require(DELETES_KEPT);
+      require(DELETES_KEPT, NO_LASTING_DOUBT, NO_RECENT_DOUBT);
     }
   }
 

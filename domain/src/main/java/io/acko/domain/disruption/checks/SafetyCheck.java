@@ -171,6 +171,11 @@ public enum SafetyCheck {
    * refill or accepts that deleted records return.
    */
   DELETES_KEPT(Reason.DELETED_RECORDS_WOULD_RETURN, new WithLastResorts(ReturningDeletes::check)),
+  /** No pod keeps its storage for a doubt about a delete that its agent has failed to refute. */
+  NO_LASTING_DOUBT(
+      Reason.DELETED_RECORDS_WOULD_RETURN, new WithLastResorts(OpenDoubts::checkLasting)),
+  /** No agent of a target is still examining a delete that has timed out. */
+  NO_RECENT_DOUBT(Reason.DELETE_IN_DOUBT, OpenDoubts::checkRecent),
   /** Record counts are known, so that they can be compared after the scale-down. */
   RECORDS_COUNTED(Reason.RECORD_COUNT_UNKNOWN, NamespaceHealthChecks::checkRecordCountsKnown),
   /** No bulk load leaves it unknown whether {@link #REPLICAS_COMPLETE} holds. */

@@ -5,8 +5,12 @@ import io.acko.domain.disruption.records.ServerFate;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
+import io.acko.domain.observation.AgentState;
+import io.acko.domain.observation.NextStart;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.state.topology.SurplusRecords;
+import io.acko.domain.status.DisruptionType;
+import io.acko.domain.status.RestartReason;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,16 +23,49 @@ public final class OutdatedServers {
   private OutdatedServers() {}
 
   /**
-   * Returns whether the pod has such a server, and that server serves no client. The result is
-   * false for the pod's next server, so the operator restarts the pod only once.
+   * Returns whether the pod has such a server, and that server serves no client. The operator
+   * restarts the pod only once.
    */
   public static boolean needsRestart(SafetyContext context, ObservedPod pod) {
+    String name = pod.name();
     return SurplusRecords.allowed(context.observed()).stream()
-            .flatMap(name -> context.records().of(name).stream())
+            .flatMap(namespace -> context.records().of(namespace).stream())
+            .filter(one -> one.wasLeftBehind(name))
             .anyMatch(
-                one -> one.wasLeftBehind(pod.name()) && one.fate(pod.name()) == ServerFate.RUNNING)
-        && !hasEnded(context.node(pod.name()))
-        && servesNoClient(context, pod.name());
+                one ->
+                    (one.fate(name) == ServerFate.RUNNING && !hasEnded(context.node(name)))
+                        || (hasLoadedInVain(context, name, one.name())
+                            && !replacesOutdatedPod(context, pod)))
+        && servesNoClient(context, name);
+  }
+
+  /**
+   * Returns whether the pod has kept its records only because no server responded, and its server
+   * has not joined since. Such a pod still has its witness.
+   */
+  public static boolean hasLoadedInVain(SafetyContext context, String pod, String namespace) {
+    return context
+        .observed()
+        .agent(pod)
+        .filter(agent -> agent.whyKept(namespace).isPresent())
+        .filter(agent -> agent.nextStart(namespace).equals(Optional.of(NextStart.COULD_BE_EMPTY)))
+        .filter(
+            agent ->
+                context
+                    .node(pod)
+                    .map(OrphanNodes::hasNeverJoined)
+                    .known()
+                    .orElse(agent.server() == AgentState.Server.STARTING))
+        .isPresent();
+  }
+
+  private static boolean replacesOutdatedPod(SafetyContext context, ObservedPod pod) {
+    return context.operatorState().journal().entries().stream()
+        .filter(
+            entry -> entry.type().equals(new DisruptionType.Repair(RestartReason.SERVER_OUTDATED)))
+        .anyMatch(
+            entry ->
+                entry.pods().containsKey(pod.name()) && !entry.pods().containsValue(pod.uid()));
   }
 
   /** After the outage of a Kubernetes node, its pod can still show a container that has ended. */

@@ -75,6 +75,33 @@ public final class SurplusNamespaces {
         .map(name -> "namespace " + name + " has only one replica");
   }
 
+  /**
+   * Returns the namespaces whose files a server loads. An emptyDir also outlives a crash of the
+   * container.
+   */
+  public static List<String> inFiles(SafetyContext facts) {
+    return NamespaceStorage.of(facts.spec(), facts.observed().names())
+        .filter(storage -> !storage.files().isEmpty() && !storage.startsEmpty())
+        .map(NamespaceStorage::name)
+        .toList();
+  }
+
+  /** Returns why the spec makes the pods keep their storage, or empty if they can start empty. */
+  public static Optional<String> causeOfKeeping(SafetyContext facts, String namespace) {
+    LifecycleSettings lifecycle = facts.spec().lifecycle();
+    if (lifecycle.keepsOnRestart()) {
+      return Optional.of("spec.lifecycle.onPlannedRestart is Keep");
+    }
+    if (lifecycle.cacheNamespaces().contains(namespace)) {
+      return Optional.of("spec.lifecycle.cacheNamespaces lists this namespace");
+    }
+    if (NamespaceStorage.of(facts.spec(), facts.observed().names())
+        .anyMatch(storage -> storage.name().equals(namespace) && storage.files().isEmpty())) {
+      return Optional.of("some pods keep this namespace only in memory");
+    }
+    return obstacle(facts, namespace);
+  }
+
   /** Returns whether the spec lets a server acknowledge a write before it has all its replicas. */
   private static boolean overridesCommitLevel(
       ClusterSpec spec, ObjectNames names, String namespace) {
@@ -193,7 +220,7 @@ public final class SurplusNamespaces {
         .anyMatch(node -> CommitLevel.is(node.service().config(), namespace, CommitLevel.MASTER));
   }
 
-  private static boolean mayHaveMissedWrites(SafetyContext facts, String namespace) {
+  public static boolean mayHaveMissedWrites(SafetyContext facts, String namespace) {
     MissingWrites writes = new MissingWrites(facts, namespace);
     return writes.needProtection() && !writes.mayBeStillReplicating();
   }

@@ -34,6 +34,8 @@ import java.util.stream.Stream;
  *       have been overwritten.
  *   <li>Recent writes are lost, for example because servers were killed before they flushed them.
  * </ul>
+ *
+ * <p>It also reports the {@link UnseenLosses} that the servers show.
  */
 public final class DataLossDetector {
   private DataLossDetector() {}
@@ -166,8 +168,19 @@ public final class DataLossDetector {
     Optional<PossibleDataLoss> records = lostStorage(context, reported, time);
     // An accepted loss, such as that of a cache, must not hide a loss in the other namespace.
     return records.isEmpty() || isAccepted(context, records.get())
-        ? overwritten(context, time).or(() -> recentWrites(context, time)).or(() -> records)
+        ? overwritten(context, time)
+            .or(() -> recentWrites(context, time))
+            .or(() -> records)
+            .or(() -> unseen(context, reported, time))
         : records;
+  }
+
+  /** The servers show no cause, so a loss that is reported for this incident stays. */
+  private static Optional<PossibleDataLoss> unseen(
+      SafetyContext context, Optional<PossibleDataLoss> reported, Instant time) {
+    return reported.filter(loss -> loss.time().equals(time)).isPresent() || hibernates(context)
+        ? Optional.empty()
+        : lossOf(UnseenLosses.of(context), time, PossibleDataLoss.Kind.STORAGE_LOST);
   }
 
   /**

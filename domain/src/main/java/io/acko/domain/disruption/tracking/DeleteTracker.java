@@ -2,6 +2,7 @@ package io.acko.domain.disruption.tracking;
 
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.disruption.facts.OrphanNodes;
+import io.acko.domain.disruption.facts.OutdatedServers;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.records.FormedCluster;
 import io.acko.domain.disruption.records.NamespaceRecords;
@@ -238,7 +239,7 @@ final class DeleteTracker {
       }
       return;
     }
-    if (facts.node(name).known().isEmpty() || isRefillUndecided(name)) {
+    if (facts.node(name).known().isEmpty() || isRefillUndecided(name) || mayStartAgain(name)) {
       return;
     }
     if (!hasNewServer(name, store)) {
@@ -336,6 +337,11 @@ final class DeleteTracker {
     return !records.history().stores().containsKey(pod)
         && ClusterPvcs.of(facts.observed()).all().stream()
             .noneMatch(pvc -> store.pvcs().containsValue(pvc.object().uid()));
+  }
+
+  /** Such a server has given its records to no one, and the operator may restart it first. */
+  private boolean mayStartAgain(String pod) {
+    return OutdatedServers.hasLoadedInVain(facts, pod, records.name());
   }
 
   /** The server can respond before the pod shows what its init container has done. */

@@ -3,21 +3,11 @@ package io.acko.domain.pod.surplus;
 import io.acko.domain.observation.RestartWitness;
 import io.acko.domain.pod.witness.MemberReport;
 import io.acko.domain.pod.witness.NamespaceReport;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
 /** What the report of one member shows about a {@link Claim}. */
 public sealed interface MemberFinding {
-  /** How much later than in the witness a process may seem to have started. Uptimes are rounded. */
-  Duration LATER_START = Duration.ofSeconds(3);
-
-  /**
-   * How far the clock of the pod's new machine may be behind. The pod recognizes a server process
-   * by its start time, and a slow clock could hide a restart.
-   */
-  Duration CLOCK_TOLERANCE = Duration.ofSeconds(10);
-
   /** The proof cannot come. */
   record Objection(String reason) implements MemberFinding {}
 
@@ -45,7 +35,7 @@ public sealed interface MemberFinding {
       Instant askedAt,
       Instant answeredAt,
       Optional<String> newKey) {
-    if (!isSameProcess(was, now.uptime(), askedAt, answeredAt)) {
+    if (!was.isSameProcess(now.uptime(), askedAt, answeredAt)) {
       return new Objection(was.host() + " has restarted, or the clocks differ");
     }
     if (now.has(claim.namespace(), NamespaceReport::mayBeIncomplete)) {
@@ -71,15 +61,5 @@ public sealed interface MemberFinding {
             && !now.has(claim.namespace(), NamespaceReport::hasFreshPartitions)
         ? new Complete()
         : new Shortfall();
-  }
-
-  private static boolean isSameProcess(
-      RestartWitness.Member was, Duration uptime, Instant askedAt, Instant answeredAt) {
-    long started = was.time().getEpochSecond() - was.uptime().toSeconds();
-    long earliestStart = askedAt.getEpochSecond() - uptime.toSeconds();
-    long latestStart = answeredAt.getEpochSecond() - uptime.toSeconds();
-    return uptime.compareTo(was.uptime()) >= 0
-        && earliestStart - started <= LATER_START.toSeconds()
-        && started - latestStart <= CLOCK_TOLERANCE.toSeconds();
   }
 }

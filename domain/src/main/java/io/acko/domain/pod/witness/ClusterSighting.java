@@ -41,11 +41,6 @@ public record ClusterSighting(Optional<String> key, int size, Optional<Duration>
     return new ClusterSighting(key, size, Optional.of(now));
   }
 
-  /** Returns whether this many other pods make up the whole cluster. */
-  public boolean isCompleteWith(long others) {
-    return others >= size - 1;
-  }
-
   static boolean isRecent(Optional<Duration> time, Duration now) {
     return time.filter(then -> now.minus(then).compareTo(CHANGE_WINDOW) <= 0).isPresent();
   }

@@ -1,39 +1,41 @@
 package io.acko.domain.pod.witness;
 
 import io.acko.domain.aerospike.info.InfoFields;
+import io.acko.domain.observation.NextStart;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Notes the late deletes of one namespace with its files; see {@link TimeoutCounts}. A pod with
  * that note keeps its records at its next start, which fills the replica again.
  *
- * <p>The note is written at once, because the pod can stop at any moment. But deletes also time out
- * just before a member leaves or this server is cut off. Those are harmless, because the server
- * that has missed them is filled again. A departure soon after the note therefore withdraws it.
+ * <p>The note is written at once, because the pod can stop at any moment. It ends in one of three
+ * ways:
  *
- * @param suspicion present while a departure could still explain the note
- * @param keepsNote whether each file must have the note. The watch then restores a missing one
- * @param isQuiet whether the last response showed no further late delete
+ * <ul>
+ *   <li>The retransmissions have ended, and a {@link CountComparison} shows that no record is
+ *       missing.
+ *   <li>The retransmissions have ended, and records expire. Each server removes them at its own
+ *       time, so the counts need never agree.
+ *   <li>A member leaves, or this server is cut off, just after the timeout. The server that has
+ *       missed the delete is then filled again.
+ * </ul>
+ *
+ * @param doubt present while each file must have the note. The watch then restores a missing one
  */
-public record LateDeleteWatch(
-    TimeoutCounts counts, Optional<Suspicion> suspicion, boolean keepsNote, boolean isQuiet) {
+public record LateDeleteWatch(TimeoutCounts counts, Optional<Doubt> doubt) {
   public static final LateDeleteWatch NEW = from(TimeoutCounts.NONE);
 
-  /**
-   * A note that may still be withdrawn.
-   *
-   * @param before the witness that the note has replaced
-   * @param wasConnected whether all members have responded since
-   */
-  public record Suspicion(Duration since, StoredWitness before, boolean wasConnected) {}
+  /** The key in a note that was written outside a known cluster. */
+  private static final String NO_CLUSTER = "0";
 
   /** The next state, and what to write. */
   public record Step(LateDeleteWatch next, Optional<NoteChange> change) {}
 
   /** Returns a watch that continues with the counts that an earlier one has saved. */
   public static LateDeleteWatch from(TimeoutCounts saved) {
-    return new LateDeleteWatch(saved, Optional.empty(), false, true);
+    return new LateDeleteWatch(saved, Optional.empty());
   }
 
   /**
@@ -41,68 +43,116 @@ public record LateDeleteWatch(
    * while there is a note, so both write that note again if it is missing.
    */
   public TimeoutCounts countsToSave(TimeoutCounts saved) {
-    return keepsNote ? saved : counts;
+    return doubt.isPresent() ? saved : counts;
   }
 
-  /** Takes a response to {@code namespace/NAME}. */
+  /** Takes a response to {@code namespace/NAME}, which must be newer than the last comparison. */
   public Step onResponse(
       String pod, InfoFields fields, StoredNotes notes, ClusterSighting cluster, Duration now) {
-    TimeoutCounts.Comparison comparison = counts.compareWith(fields, now);
-    boolean isNew =
-        comparison.showsLateDelete()
-            && !ClusterSighting.isRecent(cluster.changedAt(), now)
-            && !notes.hasLateDeletes();
-    boolean writes = isNew || (keepsNote && !notes.hasLateDeletesBesideEachFile());
-    return new Step(
-        new LateDeleteWatch(
-            comparison.counts(),
-            isNew ? Optional.of(new Suspicion(now, notes.first(), false)) : suspicion,
-            keepsNote || isNew,
-            !comparison.showsLateDelete()),
-        writes
-            ? Optional.of(
-                new NoteChange.Each(StoredWitness.ofLateDeletes(pod, cluster.key().orElse("0"))))
-            : Optional.empty());
+    return step(pod, fields, notes, cluster, /* knowsTimes= */ true, now);
   }
 
   /**
    * Takes the first response after a time in which no agent has watched. No one knows when in that
    * time a delete was late, so no change of the cluster excuses it, and none withdraws the note.
    */
-  public Step afterGap(String pod, InfoFields fields, StoredNotes notes, Duration now) {
-    LateDeleteWatch wary =
-        new LateDeleteWatch(
-            counts.withRecentDeletingWrites(now), Optional.empty(), keepsNote, true);
-    Step step = wary.onResponse(pod, fields, notes, ClusterSighting.NONE, now);
-    return new Step(step.next().withSuspicion(Optional.empty()), step.change());
+  public Step afterGap(
+      String pod, InfoFields fields, StoredNotes notes, ClusterSighting cluster, Duration now) {
+    return new LateDeleteWatch(
+            counts.withRecentDeletingWrites(now), doubt.map(Doubt::withoutExcuse))
+        .step(pod, fields, notes, cluster, /* knowsTimes= */ false, now);
   }
 
-  /** Returns whether the pod should ask the other members if they are still in its cluster. */
-  public boolean isInQuestion(Duration now) {
-    return ClusterSighting.isRecent(suspicion.map(Suspicion::since), now);
+  private Step step(
+      String pod,
+      InfoFields fields,
+      StoredNotes notes,
+      ClusterSighting cluster,
+      boolean knowsTimes,
+      Duration now) {
+    TimeoutCounts.Comparison latest = counts.compareWith(fields, now);
+    boolean isExcused = knowsTimes && ClusterSighting.isRecent(cluster.changedAt(), now);
+    Optional<Doubt> open =
+        doubt
+            .map(known -> latest.showsLateDelete() ? known.afterTimeout(now) : known)
+            .or(() -> ofStoredNote(pod, notes, now))
+            .or(
+                () ->
+                    Optional.of(
+                            Doubt.begin(
+                                cluster.key().orElse(NO_CLUSTER), notes.first(), knowsTimes, now))
+                        .filter(_ -> latest.showsLateDelete() && !isExcused));
+    if (open.filter(one -> isRefuted(one, fields, cluster, now)).isPresent()) {
+      return new Step(
+          from(latest.counts()),
+          open.map(one -> new NoteChange.OnlyFirst(one.successor(pod, cluster))));
+    }
+    return new Step(
+        new LateDeleteWatch(latest.counts(), open),
+        open.filter(_ -> !notes.hasLateDeletesBesideEachFile())
+            .map(one -> new NoteChange.Each(StoredWitness.ofLateDeletes(pod, one.clusterKey()))));
   }
 
-  /** A member that is stopping still responds for a moment, so the timeouts must have ended too. */
-  public LateDeleteWatch afterAllMembersResponded() {
-    return withSuspicion(
-        suspicion.filter(_ -> !isQuiet).map(one -> new Suspicion(one.since(), one.before(), true)));
+  /** Takes over the note of an earlier agent or server. */
+  private static Optional<Doubt> ofStoredNote(String pod, StoredNotes notes, Duration now) {
+    String key = notes.first().clusterKey().orElse(NO_CLUSTER);
+    return Optional.of(
+            Doubt.begin(key, StoredWitness.ending(pod, key), /* isExcusable= */ false, now))
+        .filter(_ -> notes.hasLateDeletes());
+  }
+
+  private static boolean isRefuted(
+      Doubt open, InfoFields fields, ClusterSighting cluster, Duration now) {
+    boolean isSettledMember =
+        cluster.key().isPresent() && !ClusterSighting.isRecent(cluster.changedAt(), now);
+    return open.comparison().showsEqualCounts()
+        || (open.haveRetransmissionsEnded(now) && isSettledMember && haveRecordsExpired(fields));
+  }
+
+  private static boolean haveRecordsExpired(InfoFields fields) {
+    return fields.count("expired_objects").known().orElse(0L) > 0;
   }
 
   /**
-   * Withdraws a recent note, unless the cluster has grown or the server was cut off only later.
+   * Returns whether the agent should compare the counts now, provided that the cluster is stable.
+   */
+  public boolean isDueForComparison(Duration now) {
+    return doubt.filter(one -> one.isDueForComparison(now)).isPresent();
+  }
+
+  /** Takes the readings of one attempt. There are none if a member has not responded. */
+  public LateDeleteWatch afterComparison(List<CountComparison.Reading> readings, Duration now) {
+    return new LateDeleteWatch(counts, doubt.map(one -> one.after(readings, now)));
+  }
+
+  /** Takes the fact that the server migrates records, or has no cluster. */
+  public LateDeleteWatch whileUnstable(Duration now) {
+    return new LateDeleteWatch(counts, doubt.map(one -> one.whileUnstable(now)));
+  }
+
+  /**
+   * Withdraws a recent note, unless the cluster has grown.
    *
    * @param newSize the size of the new cluster, or 0 if the server has none
    */
   public Step onClusterChange(ClusterSighting old, int newSize, Duration now) {
-    Optional<Suspicion> explained =
-        suspicion.filter(
-            one ->
-                isInQuestion(now)
-                    && newSize <= old.size()
-                    && !(newSize == 0 && one.wasConnected()));
+    Optional<Doubt> explained =
+        doubt.filter(
+            one -> ClusterSighting.isRecent(one.excusableSince(), now) && newSize <= old.size());
     return new Step(
-        new LateDeleteWatch(counts, Optional.empty(), keepsNote && explained.isEmpty(), isQuiet),
-        explained.map(one -> new NoteChange.OnlyFirst(one.before())));
+        new LateDeleteWatch(
+            counts,
+            doubt
+                .filter(_ -> explained.isEmpty())
+                .map(one -> one.withoutExcuse().whileUnstable(now))),
+        explained.map(one -> new NoteChange.OnlyFirst(one.replaced())));
+  }
+
+  /** Returns what the notes would let the pod do if its server stopped now. */
+  public NextStart nextStart(StoredNotes notes, Duration now) {
+    return doubt
+        .map(one -> one.isLasting(now) ? NextStart.IN_LASTING_DOUBT : NextStart.IN_DOUBT)
+        .orElse(notes.first().listsMembers() ? NextStart.COULD_BE_EMPTY : NextStart.NO_WITNESS);
   }
 
   /**
@@ -112,11 +162,7 @@ public record LateDeleteWatch(
    */
   public static Optional<NoteChange> atStop(String pod, TimeoutCounts saved, InfoFields fields) {
     return saved.compareWith(fields, Duration.ZERO).showsLateDelete()
-        ? Optional.of(new NoteChange.Each(StoredWitness.ofLateDeletes(pod, "0")))
+        ? Optional.of(new NoteChange.Each(StoredWitness.ofLateDeletes(pod, NO_CLUSTER)))
         : Optional.empty();
-  }
-
-  private LateDeleteWatch withSuspicion(Optional<Suspicion> next) {
-    return new LateDeleteWatch(counts, next, keepsNote, isQuiet);
   }
 }

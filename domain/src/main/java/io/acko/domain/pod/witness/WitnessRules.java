@@ -20,9 +20,10 @@ public final class WitnessRules {
   /**
    * Another server, as the pod has just seen it.
    *
-   * @param time when it responded, by the pod's wall clock
+   * @param askedAt the pod's wall-clock time before the question
+   * @param time that time after the response
    */
-  public record Peer(String host, MemberReport report, Instant time) {}
+  public record Peer(String host, MemberReport report, Instant askedAt, Instant time) {}
 
   /** Returns whether the pod's own server lets it write a witness. */
   public static boolean allowsWitness(MemberReport own) {
@@ -45,10 +46,10 @@ public final class WitnessRules {
   }
 
   /**
-   * Returns the witness of a stable cluster for one namespace. There is none unless each
-   * acknowledged write has all its replicas, and the others could hold them without this pod.
+   * Returns the witness of these members for one namespace. There is none unless each acknowledged
+   * write has all its replicas, and the others could hold them without this pod.
    */
-  public static Optional<NoteChange> ofStableCluster(
+  public static Optional<NoteChange> ofMembers(
       String pod, String namespace, MemberReport own, List<Peer> members, StoredNotes notes) {
     Optional<Integer> replicas = own.replicas(namespace);
     return replicas
@@ -68,7 +69,7 @@ public final class WitnessRules {
         .map(witness -> new NoteChange.First(StoredWitness.of(witness)));
   }
 
-  private static RestartWitness.Member member(Peer peer) {
+  static RestartWitness.Member member(Peer peer) {
     return new RestartWitness.Member(
         peer.host(), peer.report().generation(), peer.report().uptime(), peer.time());
   }

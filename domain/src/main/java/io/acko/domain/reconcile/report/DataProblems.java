@@ -97,7 +97,8 @@ final class DataProblems {
             Reason.RECORDS_MAY_BE_LOST,
             namespaces,
             "Records of namespace %s may be lost: %s had stopped without keeping the data"
-                .formatted(namespaces, pods),
+                .formatted(
+                    namespaces, pods.isEmpty() ? "pods that the operator did not see" : pods),
             afterLoss(input.observed(), loss))
         .withSeverity(lasts ? whileItLasts : Problem.Severity.WARNING);
   }

@@ -269,7 +269,8 @@ public final class NamespaceStatusCalculator {
                     warning,
                     0,
                     0,
-                    DiskPeak.NONE));
+                    DiskPeak.NONE,
+                    before.flatMap(NamespaceStatus::deletesAfterCrash)));
   }
 
   /** Returns what is left of a stored warning. It can become milder, but not more severe. */

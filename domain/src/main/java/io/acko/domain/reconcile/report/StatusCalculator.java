@@ -105,6 +105,7 @@ public final class StatusCalculator {
         input.specAccepted() || completed ? current : before.acceptedSpec();
     Optional<MigrationStatus> migration = migration(input, health, before);
     ReplicaPlacement placement = ReplicaPlacement.of(input.inEffect());
+    DeleteOutlook deletes = new DeleteOutlook(input.facts().inEffect());
     ClusterStatus next =
         ClusterStatus.builder()
             .faultTolerance(placement.faultTolerance().filter(_ -> !input.removedPod()))
@@ -136,7 +137,7 @@ public final class StatusCalculator {
             .seedsEndpoint(SeedEndpointResolver.endpoint(input.inEffect()))
             .admittedClients(NetworkAccessReport.admittedClients(input.inEffect()))
             .restarts(RestartHistory.after(input))
-            .namespaces(health.namespaces())
+            .namespaces(deletes.addTo(health.namespaces()))
             .lastBackup(lastBackup(input.observed()))
             .build();
     next =
@@ -153,7 +154,9 @@ public final class StatusCalculator {
     // The status is written anyway, so the current record counts cost nothing.
     return next.toBuilder()
         .namespaces(
-            NamespaceStatusCalculator.of(input.inEffect(), before.namespaces(), /* exact= */ true))
+            deletes.addTo(
+                NamespaceStatusCalculator.of(
+                    input.inEffect(), before.namespaces(), /* exact= */ true)))
         .lastReconcileTime(Optional.of(input.now().truncatedTo(ChronoUnit.SECONDS)))
         .build();
   }
@@ -321,7 +324,10 @@ public final class StatusCalculator {
                         .stream())
             .map(created -> created.plus(PendingPods.NORMAL_WAIT));
     return Stream.of(
-            pods, PlannedChange.overdueAt(status).stream(), FormationProblem.deadlines(input))
+            pods,
+            PlannedChange.overdueAt(status).stream(),
+            FormationProblem.deadlines(input),
+            new DeleteOutlook(input.facts().inEffect()).nextChange().stream())
         .flatMap(times -> times)
         .filter(input.now()::isBefore)
         .min(Instant::compareTo);

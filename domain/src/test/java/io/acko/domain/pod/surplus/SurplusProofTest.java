@@ -1,6 +1,7 @@
 package io.acko.domain.pod.surplus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.acko.domain.observation.AgentState;
 import io.acko.domain.observation.RestartWitness;
@@ -8,8 +9,10 @@ import io.acko.domain.pod.Responses;
 import io.acko.domain.pod.witness.MemberReport;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,13 +34,24 @@ class SurplusProofTest {
 
   private SurplusProof proof = SurplusProof.begin(CLAIM, Duration.ofSeconds(5));
   private Duration now = Duration.ofSeconds(5);
+  private boolean canBeJoined = true;
+  private List<String> silent = List.of();
 
-  /** Returns {@code proven}, {@code again in PAUSE}, or the reason of the failure. */
+  /**
+   * Returns {@code proven}, {@code unanswered}, {@code again in PAUSE}, or the reason of the
+   * failure.
+   */
   private String round(String... changesByMember) {
     for (String changes : changesByMember) {
       Optional<MemberReport> report = Responses.report(Responses.RECOVERED + ";" + changes);
-      switch (proof.after(
-          new SurplusProof.Answer(report, WITNESSED, WITNESSED, Optional.empty()), now)) {
+      SurplusProof.Answer answer =
+          report
+              .<SurplusProof.Answer>map(one -> new SurplusProof.Response(one, WITNESSED, WITNESSED))
+              .orElse(new SurplusProof.Silence(Optional.empty(), canBeJoined));
+      switch (proof.after(answer, now)) {
+        case SurplusProof.Unanswered _ -> {
+          return "unanswered";
+        }
         case SurplusProof.Proven _ -> {
           return "proven";
         }
@@ -45,7 +59,8 @@ class SurplusProofTest {
           return reason;
         }
         case SurplusProof.NextMember(SurplusProof next) -> proof = next;
-        case SurplusProof.NextRound(SurplusProof next, Duration pause) -> {
+        case SurplusProof.NextRound(SurplusProof next, Duration pause, List<String> hosts) -> {
+          silent = hosts;
           proof = next;
           return "again in " + pause.toMillis();
         }
@@ -60,9 +75,7 @@ class SurplusProofTest {
     AgentState agent = new AgentState("a", server, Optional.empty(), new TreeMap<>());
 
     SurplusProof.Outcome outcome =
-        proof.after(
-            new SurplusProof.Answer(Optional.empty(), WITNESSED, WITNESSED, Optional.of(agent)),
-            now);
+        proof.after(new SurplusProof.Silence(Optional.of(agent), true), now);
 
     assertThat(outcome.equals(new SurplusProof.Failed("a has restarted"))).isEqualTo(isEvidence);
     assertThat(outcome instanceof SurplusProof.NextMember).isEqualTo(!isEvidence);
@@ -133,18 +146,40 @@ class SurplusProofTest {
   }
 
   @Test
-  void givesUpAfterThreeSilencesInARow() {
-    assertThat(round(SILENT, SILENT)).startsWith("again");
-    assertThat(round("", SILENT)).startsWith("again");
-    assertThat(round(SILENT, SILENT)).isEqualTo("b does not respond");
+  void silencesCountByTheirTimeAndNotByTheirNumber() {
+    now = now.plusSeconds(29);
+    IntStream.range(0, 100).forEach(_ -> assertThat(round(SILENT, SILENT)).startsWith("again"));
+    assertThat(silent).containsExactly("a", "b");
+    now = now.plusSeconds(1);
+    assertThat(round(SILENT, SILENT)).isEqualTo("unanswered");
   }
 
   @Test
-  void givesUpIfStableMembersKeepLackingReplicas() {
+  void anyResponseEndsASilence() {
+    now = now.plusSeconds(40);
+    assertThat(round(SILENT, "")).startsWith("again");
+    assertThat(silent).containsExactly("a");
+    now = now.plusSeconds(29);
+    assertThat(round(SILENT, SILENT)).startsWith("again");
+  }
+
+  @Test
+  void longRoundWithAResponseIsNoSilence() {
+    assertThatThrownBy(() -> round("")).hasMessage("the round has not ended");
+    now = now.plusSeconds(40);
+    assertThat(round(SILENT)).startsWith("again");
+  }
+
+  @Test
+  void givesUpIfAStableMemberKeepsLackingReplicas() {
     String fresh = "migrate_fresh_partitions=1";
-    assertThat(round(fresh, fresh)).startsWith("again");
-    assertThat(round(fresh, fresh)).startsWith("again");
-    assertThat(round(fresh, fresh))
+    assertThat(round("", fresh)).startsWith("again");
+    now = now.plusSeconds(2);
+    assertThat(round(MIGRATING, fresh)).startsWith("again");
+    now = now.plusMillis(1_999);
+    assertThat(round("", fresh)).startsWith("again");
+    now = now.plusMillis(1);
+    assertThat(round("", fresh))
         .isEqualTo("b is stable, but does not show 2 replicas of every partition");
   }
 
@@ -152,12 +187,25 @@ class SurplusProofTest {
   void waitsOnlyWhileMigrationsAdvance() {
     String advanced = MIGRATING + ";migrate_records_transmitted=1";
     round(MIGRATING, MIGRATING);
-    now = now.plusSeconds(60);
+    now = now.plusSeconds(300);
     assertThat(round(advanced, MIGRATING)).startsWith("again");
-    now = now.plusSeconds(59);
-    assertThat(round(MIGRATING, advanced)).startsWith("again");
+    now = now.plusSeconds(299);
+    assertThat(round(advanced, SILENT)).startsWith("again");
     now = now.plusSeconds(1);
     assertThat(round(advanced, MIGRATING))
-        .isEqualTo("the other servers have made no progress for 60 s");
+        .isEqualTo("the other servers have made no progress for 5 minutes");
+  }
+
+  @Test
+  void podThatCouldNotJoinWaitsWithoutALimit() {
+    canBeJoined = false;
+    round("", SILENT);
+    now = now.plusHours(9);
+    assertThat(round("", SILENT)).startsWith("again");
+    canBeJoined = true;
+    now = now.plusSeconds(299);
+    assertThat(round("", SILENT)).startsWith("again");
+    now = now.plusSeconds(1);
+    assertThat(round("", SILENT)).contains("no progress");
   }
 }

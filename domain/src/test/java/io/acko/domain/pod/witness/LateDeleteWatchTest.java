@@ -2,8 +2,11 @@ package io.acko.domain.pod.witness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.observation.NextStart;
 import io.acko.domain.pod.Responses;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +18,16 @@ class LateDeleteWatchTest {
   private static final String NOTE = "demo-0-1 A0 late-deletes";
   private static final NoteChange WRITE_NOTE = new NoteChange.Each(new StoredWitness(NOTE));
   private static final ClusterSighting CLUSTER = ClusterSighting.NONE.joined("A0", 3, at(100));
+
+  private static final NoteChange RESTORE_WITNESS =
+      new NoteChange.OnlyFirst(new StoredWitness(WITNESS));
+  private static final NoteChange END_WITNESS =
+      new NoteChange.OnlyFirst(new StoredWitness("demo-0-1 A0"));
+  private static final List<CountComparison.Reading> EQUAL =
+      Collections.nCopies(3, CountComparisonTest.reading(5, 5, 5));
+  private static final List<CountComparison.Reading> UNEQUAL =
+      Collections.nCopies(3, CountComparisonTest.reading(5, 4, 5));
+  private static final String TIMEOUT = "client_delete_timeout=1";
 
   private static Duration at(int second) {
     return Duration.ofSeconds(second);
@@ -67,42 +80,7 @@ class LateDeleteWatchTest {
     assertThat(done.change()).isEmpty();
     assertThat(respond(done.next(), "client_delete_timeout=2", 300, WITNESS).change())
         .contains(WRITE_NOTE);
-    assertThat(done.next().suspicion()).isEqualTo(suspicious().suspicion());
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      textBlock =
-          """
-          # withdrawn, new size, second, all members have responded
-          true,  2, 210, false
-          false, 2, 211, false
-          true,  3, 201, true
-          false, 4, 201, false
-          true,  0, 201, false
-          false, 0, 201, true
-          """)
-  void onlyAnEarlyDepartureWithdrawsTheNote(
-      boolean isWithdrawn, int size, int second, boolean haveResponded) {
-    LateDeleteWatch watch = haveResponded ? suspicious().afterAllMembersResponded() : suspicious();
-    LateDeleteWatch.Step step = watch.onClusterChange(CLUSTER, size, at(second));
-    assertThat(step.change())
-        .isEqualTo(
-            Optional.of(new NoteChange.OnlyFirst(new StoredWitness(WITNESS)))
-                .filter(_ -> isWithdrawn));
-    assertThat(step.next().countsToSave(TimeoutCounts.NONE))
-        .isEqualTo(isWithdrawn ? watch.counts() : TimeoutCounts.NONE);
-    assertThat(step.next().isInQuestion(at(second))).isFalse();
-  }
-
-  @Test
-  void noteIsFinalOnceAllMembersRespondAndTheTimeoutsHaveEnded() {
-    LateDeleteWatch quiet = respond(suspicious(), "client_delete_timeout=1", 201, NOTE).next();
-    assertThat(quiet.isInQuestion(at(201))).isTrue();
-    LateDeleteWatch.Step step =
-        quiet.afterAllMembersResponded().onClusterChange(CLUSTER, 2, at(202));
-    assertThat(step.change()).isEmpty();
-    assertThat(step.next().keepsNote()).isTrue();
+    assertThat(done.next().doubt().map(Doubt::replaced)).contains(new StoredWitness(WITNESS));
   }
 
   @ParameterizedTest
@@ -142,7 +120,7 @@ class LateDeleteWatchTest {
 
     LateDeleteWatch.Step step =
         LateDeleteWatch.from(TimeoutCounts.parse("test", saved))
-            .afterGap(POD, Responses.fields(after), Responses.notes(WITNESS), at(100));
+            .afterGap(POD, Responses.fields(after), Responses.notes(WITNESS), CLUSTER, at(100));
 
     assertThat(step.change().isPresent()).isEqualTo(isNoted);
     assertThat(step.next().onClusterChange(CLUSTER, 2, at(101)).change()).isEmpty();
@@ -156,10 +134,11 @@ class LateDeleteWatchTest {
                 POD,
                 Responses.fields("client_delete_timeout=1"),
                 Responses.notes(WITNESS),
+                CLUSTER,
                 at(220));
 
     assertThat(step.change()).isPresent();
-    assertThat(step.next().keepsNote()).isTrue();
+    assertThat(step.next().doubt()).isPresent();
   }
 
   @Test
@@ -169,7 +148,129 @@ class LateDeleteWatchTest {
     assertThat(CLUSTER.isStill(Optional.of("A0"))).isTrue();
     assertThat(CLUSTER.isStill(Optional.of("B0"))).isFalse();
     assertThat(ClusterSighting.NONE.isStill(Optional.empty())).isFalse();
-    assertThat(CLUSTER.isCompleteWith(2)).isTrue();
-    assertThat(CLUSTER.isCompleteWith(1)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          # withdrawn, new size, second, all members have responded
+          true,  2, 210, false
+          false, 2, 211, false
+          true,  3, 201, false
+          false, 4, 201, false
+          true,  0, 203, false
+          false, 0, 203, true
+          """)
+  void onlyAnEarlyDepartureWithdrawsTheNote(
+      boolean isWithdrawn, int size, int second, boolean haveResponded) {
+    LateDeleteWatch watch =
+        suspicious().afterComparison(haveResponded ? UNEQUAL : List.of(), at(201));
+
+    LateDeleteWatch.Step step = watch.onClusterChange(CLUSTER, size, at(second));
+
+    assertThat(step.change()).isEqualTo(Optional.of(RESTORE_WITNESS).filter(_ -> isWithdrawn));
+    assertThat(step.next().countsToSave(TimeoutCounts.NONE))
+        .isEqualTo(isWithdrawn ? watch.counts() : TimeoutCounts.NONE);
+    assertThat(step.next().onClusterChange(CLUSTER, 2, at(second)).change()).isEmpty();
+  }
+
+  @Test
+  void equalCountsRefuteTheDoubtAndUnequalOnesKeepIt() {
+    LateDeleteWatch.Step refuted =
+        respond(suspicious().afterComparison(EQUAL, at(202)), TIMEOUT, 202, NOTE);
+    LateDeleteWatch.Step kept =
+        respond(suspicious().afterComparison(UNEQUAL, at(202)), TIMEOUT, 202, NOTE);
+
+    assertThat(refuted.change()).contains(RESTORE_WITNESS);
+    assertThat(refuted.next().doubt()).isEmpty();
+    assertThat(kept.change()).isEmpty();
+    assertThat(kept.next().doubt()).isPresent();
+  }
+
+  @Test
+  void furtherTimeoutOrAMigrationVoidsTheComparison() {
+    LateDeleteWatch compared = suspicious().afterComparison(EQUAL, at(202));
+
+    LateDeleteWatch again = respond(compared, "client_delete_timeout=2", 202, NOTE).next();
+
+    assertThat(again.isDueForComparison(at(203))).isFalse();
+    assertThat(again.isDueForComparison(at(204))).isTrue();
+    assertThat(respond(compared.whileUnstable(at(202)), TIMEOUT, 202, NOTE).next().doubt())
+        .isPresent();
+    assertThat(
+            respond(compared.onClusterChange(CLUSTER, 4, at(202)).next(), TIMEOUT, 202, NOTE)
+                .next()
+                .doubt())
+        .isPresent();
+  }
+
+  @Test
+  void refutationInAnotherClusterRestoresNoWitness() {
+    LateDeleteWatch.Step step =
+        suspicious()
+            .afterComparison(EQUAL, at(300))
+            .onResponse(
+                POD,
+                Responses.fields(TIMEOUT),
+                Responses.notes(NOTE),
+                CLUSTER.joined("B0", 4, at(250)),
+                at(300));
+
+    assertThat(step.change()).contains(END_WITNESS);
+  }
+
+  @Test
+  void noteOfAnEarlierAgentIsRefutedToo() {
+    LateDeleteWatch watch = respond(LateDeleteWatch.NEW, "a=0", 200, NOTE).next();
+
+    assertThat(watch.onClusterChange(CLUSTER, 2, at(201)).change()).isEmpty();
+    assertThat(respond(watch.afterComparison(EQUAL, at(202)), "a=0", 202, NOTE).change())
+        .contains(END_WITNESS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, 1, 202, 100",
+    "false, 1, 201, 100",
+    "false, 0, 202, 100",
+    "false, 1, 202, 201"
+  })
+  void doubtEndsWithTheRetransmissionsWhereRecordsExpire(
+      boolean ends, int expired, int second, int changed) {
+    LateDeleteWatch.Step step =
+        suspicious()
+            .onResponse(
+                POD,
+                Responses.fields(TIMEOUT + ";expired_objects=" + expired),
+                Responses.notes(NOTE),
+                CLUSTER.lost(at(changed)),
+                at(second));
+
+    assertThat(step.change()).isEqualTo(Optional.of(RESTORE_WITNESS).filter(_ -> ends));
+  }
+
+  @Test
+  void doubtLastsAfterAMinuteOfStabilityAndIsThenComparedRarely() {
+    StoredNotes notes = Responses.notes(NOTE);
+    LateDeleteWatch watch = suspicious().afterComparison(UNEQUAL, at(258));
+
+    assertThat(watch.nextStart(notes, at(259))).isEqualTo(NextStart.IN_DOUBT);
+    assertThat(watch.isDueForComparison(at(259))).isTrue();
+    assertThat(watch.nextStart(notes, at(260))).isEqualTo(NextStart.IN_LASTING_DOUBT);
+    assertThat(watch.isDueForComparison(at(287))).isFalse();
+    assertThat(watch.isDueForComparison(at(288))).isTrue();
+    assertThat(watch.whileUnstable(at(259)).nextStart(notes, at(260)))
+        .isEqualTo(NextStart.IN_DOUBT);
+    assertThat(watch.whileUnstable(at(259)).isDueForComparison(at(260))).isTrue();
+  }
+
+  @Test
+  void podWithoutADoubtCouldStartEmptyIfItHasAWitness() {
+    assertThat(LateDeleteWatch.NEW.nextStart(Responses.notes(WITNESS), at(0)))
+        .isEqualTo(NextStart.COULD_BE_EMPTY);
+    assertThat(LateDeleteWatch.NEW.nextStart(Responses.notes(""), at(0)))
+        .isEqualTo(NextStart.NO_WITNESS);
+    assertThat(LateDeleteWatch.NEW.isDueForComparison(at(0))).isFalse();
   }
 }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.domain.pod.Responses;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,8 +21,8 @@ class WitnessRulesTest {
   private static List<WitnessRules.Peer> peers(String first, String second) {
     Instant time = Instant.ofEpochSecond(1000);
     return List.of(
-        new WitnessRules.Peer("a", Responses.member(first), time),
-        new WitnessRules.Peer("b", Responses.member("node=C1;" + second), time));
+        new WitnessRules.Peer("a", Responses.member(first), time, time),
+        new WitnessRules.Peer("b", Responses.member("node=C1;" + second), time, time));
   }
 
   @ParameterizedTest
@@ -56,7 +56,7 @@ class WitnessRulesTest {
           """)
   void witnessNeedsAllReplicasOfEachWrite(boolean isWritten, String own, String peer, String note) {
     assertThat(
-            WitnessRules.ofStableCluster(
+            WitnessRules.ofMembers(
                 POD, "test", Responses.member(own), peers("", peer), Responses.notes("", note)))
         .isEqualTo(
             Optional.of(new NoteChange.First(new StoredWitness(WITNESS))).filter(_ -> isWritten));
@@ -66,7 +66,7 @@ class WitnessRulesTest {
   void noWitnessIfTheOthersCouldNotHoldEveryReplica() {
     String three = "replication-factor=3;effective_replication_factor=3";
     assertThat(
-            WitnessRules.ofStableCluster(
+            WitnessRules.ofMembers(
                 POD, "test", Responses.member(three), peers(three, three), Responses.notes("")))
         .isEmpty();
   }
@@ -138,12 +138,14 @@ class WitnessRulesTest {
 
   @Test
   void failingAttemptsBecomeRare() {
-    assertThat(
-            Stream.iterate(WitnessAttempts.DUE, WitnessAttempts::afterRound)
-                .limit(60)
-                .filter(WitnessAttempts::isDueInThisRound)
-                .map(WitnessAttempts::rounds))
-        .containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 29, 59);
+    List<Integer> attempted = new ArrayList<>();
+    for (WitnessAttempts now = WitnessAttempts.DUE; now.rounds() <= 120; ) {
+      int round = now.rounds();
+      now = now.after(() -> !attempted.add(round));
+    }
+
+    assertThat(attempted).hasSize(61).startsWith(1, 2).endsWith(58, 59, 89, 119);
+    assertThat(WitnessAttempts.DUE.after(() -> true)).isEqualTo(WitnessAttempts.SUCCEEDED);
     assertThat(WitnessAttempts.DUE.arePending(2)).isTrue();
     assertThat(WitnessAttempts.DUE.arePending(1)).isFalse();
     assertThat(WitnessAttempts.SUCCEEDED.arePending(2)).isFalse();

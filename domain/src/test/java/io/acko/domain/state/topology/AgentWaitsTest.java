@@ -32,10 +32,10 @@ class AgentWaitsTest {
   }
 
   @Test
-  void onlyTheAgentsOfUnreadyPodsAreAsked() {
-    assertThat(AgentPort.toQuery(cluster.observed())).isEmpty();
-
-    cluster.pod(POD).server(ServerContainerState.ABSENT);
+  void eachAgentIsAskedUnlessItsPodIsTerminating() {
+    cluster.podNames().stream()
+        .filter(pod -> !pod.equals(POD))
+        .forEach(pod -> cluster.pod(pod).terminating());
 
     assertThat(AgentPort.toQuery(cluster.observed()))
         .extracting(agent -> agent.pod() + ":" + agent.port())

@@ -71,6 +71,7 @@ public final class PlanPrinter {
   public void printChange(TextWriter writer) {
     writer.line("plan for " + preview.key() + " " + where + "; nothing is applied");
     writer.entry("observed", seen());
+    deletes(writer);
     differences(writer);
     addedSettings(writer);
     writer.section("next reconcile");
@@ -116,6 +117,17 @@ public final class PlanPrinter {
           "to take one now (without a schedule, add --to URL): acko backup %s -n %s --wait"
               .formatted(key.name(), key.namespace()));
     }
+  }
+
+  /** Quotes the status, because the agents admit only the operator. */
+  private void deletes(TextWriter writer) {
+    preview.observed().stream()
+        .flatMap(cluster -> cluster.status().namespaces().entrySet().stream())
+        .forEach(
+            one ->
+                one.getValue()
+                    .deletesSummary()
+                    .ifPresent(text -> writer.entry("deletes", one.getKey() + ": " + text)));
   }
 
   private String seen() {

@@ -81,6 +81,11 @@ public final class StatusPrinter {
     status
         .namespaces()
         .forEach((name, one) -> entry(out, "namespace", name + ": " + one.summary()));
+    status
+        .namespaces()
+        .forEach(
+            (name, one) ->
+                one.deletesSummary().ifPresent(text -> entry(out, "deletes", name + ": " + text)));
     status.faultTolerance().ifPresent(one -> entry(out, "replicas", one.summary()));
     if (hasStatus()) {
       entry(out, "backup", BackupPrinter.last(status, now));

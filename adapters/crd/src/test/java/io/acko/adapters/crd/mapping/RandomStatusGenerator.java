@@ -127,7 +127,8 @@ final class RandomStatusGenerator {
                     maybe(() -> one(Reason.values())),
                     count(),
                     count(),
-                    new NamespaceStatus.DiskPeak(count(), count(), count(), count() % 2 == 0)))),
+                    new NamespaceStatus.DiskPeak(count(), count(), count(), count() % 2 == 0),
+                    maybe(this::text)))),
         maybe(this::progress),
         maybe(() -> new LastBackup(text(), time(), time(), text())),
         maybe(

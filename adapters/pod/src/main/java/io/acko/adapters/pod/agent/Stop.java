@@ -4,6 +4,7 @@ import io.acko.adapters.pod.RealTimeLoop;
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.migration.RequestHolds;
 import io.acko.application.pod.start.RecordShutdown;
+import io.acko.application.pod.witness.AwaitRefutation;
 import io.acko.application.pod.witness.RecordWitness;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.pod.migration.MigrationTimes;
@@ -24,7 +25,13 @@ final class Stop {
     }
     Duration deadline = ports.clock().elapsed().plus(MigrationTimes.HOOK_TIMEOUT);
     Jobs jobs = new Jobs(ports.log());
-    Thread witness = jobs.runOnce("witness", () -> new RecordWitness(ports).run());
+    Thread witness =
+        jobs.runOnce(
+            "witness",
+            () -> {
+              RealTimeLoop.run(new AwaitRefutation(ports));
+              new RecordWitness(ports).run();
+            });
     // This job has its own time limit, after which it takes back its requests.
     jobs.runOnce("hold", () -> RealTimeLoop.run(new RequestHolds(ports))).join();
     witness.join(deadline.minus(ports.clock().elapsed()));

@@ -6,8 +6,10 @@ import io.acko.application.pod.migration.ControlMigrations;
 import io.acko.application.pod.start.AwaitFill;
 import io.acko.application.pod.start.AwaitResponse;
 import io.acko.application.pod.witness.CheckLastDeletes;
+import io.acko.application.pod.witness.FlushDataFiles;
 import io.acko.application.pod.witness.KeepWitness;
 import io.acko.application.pod.witness.MarkMissedWrites;
+import io.acko.application.pod.witness.NoteLostPartitions;
 import io.acko.domain.pod.AgentCommand;
 import io.acko.domain.pod.start.StartOrder;
 import io.acko.domain.pod.witness.UnwatchedMark;
@@ -55,6 +57,8 @@ final class Watch {
     if (result == AwaitResponse.Result.RESPONDED) {
       jobs.keepRunning("witness", () -> reporting(new KeepWitness(ports)));
       jobs.keepRunning("missed-writes", () -> new MarkMissedWrites(ports));
+      jobs.keepRunning("flush", () -> new FlushDataFiles(ports));
+      jobs.keepRunning("lost-partitions", () -> new NoteLostPartitions(ports));
       jobs.keepRunning("migrations", () -> new ControlMigrations(ports));
       jobs.runOnce("last-check", this::checkOnRequest);
       if (order.fill() != StartOrder.Fill.NOT_NEEDED) {

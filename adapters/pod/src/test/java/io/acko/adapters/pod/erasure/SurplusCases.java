@@ -63,9 +63,6 @@ abstract class SurplusCases {
   /** Whether the first cluster that a watch sees has formed long ago. */
   boolean isClusterOld;
 
-  /** Whether a watch sees another late delete in each round after the first one. */
-  boolean keepsTimingOut;
-
   /** Whether the log may have the error messages of other programs. */
   private boolean expectsErrors;
 
@@ -81,9 +78,6 @@ abstract class SurplusCases {
   }
 
   abstract Watch startWatch() throws IOException;
-
-  /** Watches until the pod has written this many files to the disk, and returns their paths. */
-  abstract List<String> watchUntilFlushed(int count) throws Exception;
 
   /** Writes the witness once, as a pod does that stops. */
   abstract void recordWitness() throws Exception;
@@ -346,6 +340,7 @@ abstract class SurplusCases {
   @ValueSource(strings = {"client_delete_timeout=1", "client_write_timeout=2;deleted_last_bin=9"})
   @Tag("full")
   void keepsTheRecordsAfterALateDeleteWhoeverProvidesAWitness(String counter) throws Exception {
+    setCounts(/* onReplica= */ 4);
     isClusterOld = true;
     try (Watch watch = startWatch()) {
       watch.await(this::hasWitness);
@@ -435,15 +430,6 @@ abstract class SurplusCases {
 
   @Test
   @Tag("full")
-  void watchWritesTheFilesToDiskOnceTheClusterIsStable() throws Exception {
-    nodes.getFirst().set("min-cluster-size=1");
-
-    assertThat(watchUntilFlushed(2))
-        .containsExactly(directory + "/test.dat", directory + "/shadow.dat");
-  }
-
-  @Test
-  @Tag("full")
   void deletesThatTimeOutAsTheServerIsCutOffLeaveItsWitness() throws Exception {
     isClusterOld = true;
     try (Watch watch = startWatch()) {
@@ -459,25 +445,6 @@ abstract class SurplusCases {
     nodes.forEach(node -> node.set(WITHOUT_POD));
 
     assertThat(decide()).isEqualTo("empty");
-  }
-
-  @Test
-  @Tag("full")
-  void lateDeleteJustBeforeTheServerIsCutOffKeepsItsNote() throws Exception {
-    // Without a quiet round, only the responses of the others show that the cut came later.
-    isClusterOld = true;
-    keepsTimingOut = true;
-    try (Watch watch = startWatch()) {
-      watch.await(this::hasWitness);
-      nodes.getFirst().set("client_delete_timeout=1");
-      watch.await(() -> !hasWitness());
-      watch.awaitRounds(2);
-      nodes.getFirst().set("cluster-stable=ERROR::unstable-cluster");
-      watch.awaitRounds(2);
-    }
-    nodes.forEach(node -> node.set(WITHOUT_POD));
-
-    assertThat(decide()).isEqualTo("keeps");
   }
 
   @ParameterizedTest
@@ -497,6 +464,14 @@ abstract class SurplusCases {
     assertThat(storedWitness().contains("late-deletes")).isEqualTo(isNoted);
   }
 
+  /** Gives the pod's own server five records in one partition. */
+  private void setCounts(int onReplica) {
+    String counts = "namespace:partition:state:records;test:7:";
+    nodes.getFirst().values.put("partition-info", counts + "S:5");
+    nodes.get(1).values.put("partition-info", counts + "A:0");
+    nodes.getLast().values.put("partition-info", counts + "S:" + onReplica);
+  }
+
   private boolean hasWitness() {
     return storedWitness().contains("127.0.0.3");
   }
@@ -510,13 +485,72 @@ abstract class SurplusCases {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, waits", "2, keeps"})
-  void waitsForASilentServerOnlyWhileAnotherOneResponds(int silent, String outcome)
+  @CsvSource({"1, 40, waits", "2, 29, waits", "2, 32, keeps"})
+  void waitsThirtySecondsIfNoServerResponds(int silent, int seconds, String outcome)
       throws Exception {
     leave();
     nodes.reversed().stream().limit(silent).forEach(node -> node.set("silent=true"));
 
-    assertThat(decide(5)).isEqualTo(outcome);
+    assertThat(decide(seconds)).isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"A0, empty", "C0, keeps"})
+  void unansweredWitnessServesUntilTheServerJoinsACluster(String keyInHeader, String outcome)
+      throws Exception {
+    leave();
+    nodes.forEach(node -> node.set("silent=true"));
+    assertThat(decide(32)).isEqualTo("keeps");
+
+    nodes.forEach(node -> node.values.remove("silent"));
+    write("test.dat", data("test", keyInHeader));
+
+    assertThat(decide()).isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, empty", "4, keeps", "6, keeps"})
+  void onlyEqualCountsRefuteALateDelete(int onReplica, String outcome) throws Exception {
+    setCounts(onReplica);
+    isClusterOld = true;
+    try (Watch watch = startWatch()) {
+      watch.await(this::hasWitness);
+      nodes.getFirst().set("client_delete_timeout=1");
+      watch.await(() -> !hasWitness());
+      watch.awaitRounds(3);
+    }
+    checkLastDeletes();
+    nodes.forEach(node -> node.set(WITHOUT_POD));
+
+    assertThat(decide()).isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9, empty", "10, keeps"})
+  void podThatIsKilledWhileItIsFilledStartsEmptyAgain(int generation, String outcome)
+      throws Exception {
+    leave();
+    assertThat(decide()).isEqualTo("empty");
+    write("test.dat", data("test", "C0"));
+    nodes.forEach(
+        node ->
+            node.set(
+                "cluster_size=3;ns_cluster_size=3;cluster_key=C0;migrate_rx_partitions_remaining=9;cluster_generation="
+                    + generation));
+    nodes.getFirst().set("cluster_generation=1");
+    nodes.getFirst().values.put("cluster-stable:ignore-migrations=false", "ERROR::unstable");
+    try (Watch watch = startWatch()) {
+      watch.awaitRounds(2);
+    }
+
+    nodes.forEach(
+        node ->
+            node.set(
+                WITHOUT_POD
+                    + ";cluster_key=D0;migrate_rx_partitions_remaining=0;cluster_generation="
+                    + (generation + 1)));
+
+    assertThat(decide()).isEqualTo(outcome);
   }
 
   @Test

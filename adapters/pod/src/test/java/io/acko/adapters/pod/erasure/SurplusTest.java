@@ -6,16 +6,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.acko.adapters.pod.RealPod;
 import io.acko.application.pod.PodTask;
 import io.acko.application.pod.erasure.DiscardSurplus;
+import io.acko.application.pod.state.AgentNotes;
 import io.acko.application.pod.witness.CheckLastDeletes;
+import io.acko.application.pod.witness.FlushDataFiles;
 import io.acko.application.pod.witness.KeepWitness;
 import io.acko.application.pod.witness.MarkMissedWrites;
+import io.acko.application.pod.witness.NoteLostPartitions;
 import io.acko.application.pod.witness.RecordWitness;
+import io.acko.domain.observation.LostPartitions;
 import io.acko.domain.pod.PodPaths;
 import io.acko.domain.pod.witness.ClusterSighting;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -123,6 +128,35 @@ class SurplusTest extends SurplusCases {
   }
 
   @Test
+  void eachDataFileReachesTheDiskOnceASecond() throws Exception {
+    List<String> changes = new ArrayList<>();
+    pod.beforeChange(changes::add);
+    FlushDataFiles task = new FlushDataFiles(pod.ports());
+
+    assertThat(task.step()).isEqualTo(new PodTask.Wait<Boolean>(Duration.ofSeconds(1)));
+    assertThat(changes)
+        .containsExactly("flush " + directory + "/test.dat", "flush " + directory + "/shadow.dat");
+  }
+
+  @Test
+  void agentKeepsTheFreshPartitionsThatTheNextRebalanceOverwrites() {
+    NoteLostPartitions task = new NoteLostPartitions(pod.ports());
+    nodes.getFirst().set("migrate_fresh_partitions=4096;objects=5");
+    task.step();
+    assertThat(new AgentNotes(pod.ports()).state(true).losses())
+        .as("in its first cluster")
+        .isEmpty();
+
+    nodes.getFirst().set(WITHOUT_POD + ";migrate_fresh_partitions=9;uptime=120");
+    task.step();
+    nodes.getFirst().set("cluster_key=C0;migrate_fresh_partitions=0");
+    task.step();
+
+    assertThat(new AgentNotes(pod.ports()).state(true).losses())
+        .isEqualTo(Map.of("test", new LostPartitions("B0", Duration.ofSeconds(120))));
+  }
+
+  @Test
   void lastCheckLeavesAStoredNoteAlone() throws Exception {
     nodes.getFirst().set("client_delete_timeout=1");
     checkLastDeletes();
@@ -138,20 +172,6 @@ class SurplusTest extends SurplusCases {
   @Override
   Watch startWatch() {
     return new SteppedWatch();
-  }
-
-  @Override
-  List<String> watchUntilFlushed(int count) throws Exception {
-    String flush = "flushInBackground ";
-    List<String> flushed = new ArrayList<>();
-    pod.beforeChange(
-        change -> {
-          if (change.startsWith(flush)) {
-            flushed.add(change.substring(flush.length()));
-          }
-        });
-    startWatch().await(() -> flushed.size() >= count);
-    return flushed;
   }
 
   @Override
@@ -231,9 +251,6 @@ class SurplusTest extends SurplusCases {
     }
 
     private void runRound() {
-      if (keepsTimingOut && rounds > 0) {
-        nodes.getFirst().set("client_delete_timeout=" + rounds);
-      }
       // Both tasks run in the same second, so only one of them moves the clock.
       marker.step();
       step(keeper);

@@ -266,11 +266,13 @@ final class ServerContainers {
           servers.of(pod).ifPresent(process -> witnesses.beforeStop(pod, process.server()));
           engine.after(random.between(FASTEST_STOP, SLOWEST_STOP), () -> stop(pod));
         };
-    servers.of(pod).ifPresent(process -> witnesses.leave(pod, process.server()));
     servers
         .of(pod)
+        .map(Running::server)
         .filter(_ -> spec(pod).hasMigrationAgent())
-        .ifPresentOrElse(process -> migrations.leave(pod, process.server(), sigterm), sigterm);
+        .ifPresentOrElse(
+            server -> witnesses.leave(pod, server, () -> migrations.leave(pod, server, sigterm)),
+            sigterm);
   }
 
   /** Kills the processes of a container. The kubelet does not notice that. */

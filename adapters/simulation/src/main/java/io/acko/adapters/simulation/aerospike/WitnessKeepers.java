@@ -7,9 +7,11 @@ import io.acko.adapters.simulation.pod.ServerPodSpec;
 import io.acko.adapters.simulation.pod.SimulatedAgents;
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
+import io.acko.application.pod.witness.AwaitRefutation;
 import io.acko.application.pod.witness.CheckLastDeletes;
 import io.acko.application.pod.witness.KeepWitness;
 import io.acko.application.pod.witness.MarkMissedWrites;
+import io.acko.application.pod.witness.NoteLostPartitions;
 import io.acko.application.pod.witness.RecordWitness;
 import io.acko.domain.spec.ObjectNames;
 import java.util.function.Consumer;
@@ -29,12 +31,24 @@ final class WitnessKeepers {
     if (keepsWitness(pod)) {
       agents.runBeside(pod, server, ports -> reports.of(new KeepWitness(ports)));
       agents.runBeside(pod, server, MarkMissedWrites::new);
+      agents.runBeside(pod, server, NoteLostPartitions::new);
     }
   }
 
   /** Runs the preStop hook's part: the cluster may have become stable less than a second ago. */
-  void leave(StoredObject pod, Server server) {
-    runOnce(pod, server, ports -> new RecordWitness(ports).run());
+  void leave(StoredObject pod, Server server, Runnable then) {
+    agents.run(
+        pod,
+        ObjectNames.SERVER_CONTAINER,
+        ports -> {
+          PodTask<Boolean> wait = new AwaitRefutation(ports);
+          return () -> server.isRunning() ? wait.step() : new PodTask.Done<>(false);
+        },
+        () -> true,
+        _ -> {
+          runOnce(pod, server, ports -> new RecordWitness(ports).run());
+          then.run();
+        });
   }
 
   /** Runs just before the server gets its SIGTERM. */

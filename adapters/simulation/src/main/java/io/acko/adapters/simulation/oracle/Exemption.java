@@ -80,6 +80,8 @@ public enum Exemption {
   /** An older write won, because the clock of its server was ahead. */
   CLOCK_SKEW,
 
+  /** A delete that had timed out took effect later, and removed a newer record of its key. */
+  DELETE_TIMED_OUT,
   /**
    * A delete missed a copy on a node that was migrating or isolated. Community Edition keeps no
    * marker of a delete (tombstone), so that copy can bring the record back.

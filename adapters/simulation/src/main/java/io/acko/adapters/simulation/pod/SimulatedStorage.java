@@ -100,7 +100,9 @@ final class SimulatedStorage implements DataStorage {
 
   /** The model has no page cache. */
   @Override
-  public void flushInBackground(String path) {}
+  public boolean flush(String path) {
+    return kind(path) != StorageKind.ABSENT;
+  }
 
   @Override
   public LockResult lock(String path) {

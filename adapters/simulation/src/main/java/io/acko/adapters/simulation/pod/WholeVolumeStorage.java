@@ -74,7 +74,9 @@ final class WholeVolumeStorage implements DataStorage {
   }
 
   @Override
-  public void flushInBackground(String path) {}
+  public boolean flush(String path) {
+    return kind(path) != StorageKind.ABSENT;
+  }
 
   /** The lock is released within the same simulated instant, so no other process can see it. */
   @Override

@@ -74,7 +74,8 @@ final class BusyWorkload {
     FaultScheduler scheduler = env.faultScheduler();
     RandomCluster cluster = new RandomCluster(env).choose();
     SpecBuilder spec = env.user().spec().pvcs(true).refill(false).zones(false);
-    spec.replicationFactor(Math.max(2, spec.replicationFactor()));
+    // With OrderedReady, the servers have no minimum, and so no pod has a witness of its own.
+    spec.podManagement("Parallel").replicationFactor(Math.max(2, spec.replicationFactor()));
     spec.size(Math.clamp(spec.size(), spec.replicationFactor() + 1, 5));
     cluster.create(load, /* evictionProbability= */ 0);
     engine.run(WARM_UP);

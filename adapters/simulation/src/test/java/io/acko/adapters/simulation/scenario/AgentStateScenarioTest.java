@@ -29,7 +29,8 @@ class AgentStateScenarioTest {
 
     cluster.crashPod(POD);
 
-    String text = isBlocked ? "is loading its data, or waits" : AgentWait.forCopies("test").text();
+    String text =
+        isBlocked ? "is loading its data, or waits" : AgentWait.forCopies("test", List.of()).text();
     cluster.await(() -> cluster.status().problems().toString().contains(text));
     cluster.advance(SETTLED).awaitReady();
     assertThat(cluster.deletes().returned()).isZero();

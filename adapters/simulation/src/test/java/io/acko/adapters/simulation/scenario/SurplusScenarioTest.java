@@ -109,7 +109,8 @@ class SurplusScenarioTest {
     cluster.await(
         () ->
             cluster.status().problems().stream()
-                .anyMatch(one -> one.message().contains(AgentWait.forCopies("test").text())));
+                .anyMatch(
+                    one -> one.message().contains(AgentWait.forCopies("test", List.of()).text())));
     assertThat(erasures).isZero();
   }
 

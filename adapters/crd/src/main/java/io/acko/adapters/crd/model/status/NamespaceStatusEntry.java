@@ -32,6 +32,9 @@ record NamespaceStatusEntry(
     @JsonPropertyDescription("Partitions that the nodes have left to send or receive.")
         long migratingPartitions,
     @JsonPropertyDescription(
+            "Whether deleted records would stay deleted if a pod crashed now, and if not, why. Absent without data files or devices.")
+        Optional<String> deletesAfterCrash,
+    @JsonPropertyDescription(
             "Most disk space that one copy of all records has occupied, in bytes. A "
                 + "starting server can load deleted records from its disk, and this value limits "
                 + "the estimate of their size.")
@@ -58,6 +61,7 @@ record NamespaceStatusEntry(
         status.warning().map(Reason::text),
         status.records(),
         status.migratingPartitions(),
+        status.deletesAfterCrash(),
         Optional.of(status.diskPeak().copyBytes()).filter(bytes -> bytes != 0),
         Optional.of(status.diskPeak().nodeBytes()).filter(bytes -> bytes != 0),
         Optional.of(status.diskPeak().usedBytes()).filter(bytes -> bytes != 0),
@@ -79,6 +83,7 @@ record NamespaceStatusEntry(
             peakOccupiedBytes.orElse(0L),
             peakOccupiedNodeBytes.orElse(0L),
             peakUsedBytes.orElse(0L),
-            largeTruncation.orElse(false)));
+            largeTruncation.orElse(false)),
+        deletesAfterCrash);
   }
 }

@@ -7,7 +7,7 @@ import io.acko.adapters.simulation.scenario.Scenario.Profile;
  * Chooses the profile (the kind of simulation run) for a seed. Any 20 consecutive seeds give:
  *
  * <ul>
- *   <li>eight runs of {@code SHORT};
+ *   <li>seven runs of {@code SHORT};
  *   <li>three runs of {@code SWARM};
  *   <li>one run of each other profile that {@link #profile} lists.
  * </ul>
@@ -35,7 +35,8 @@ public final class ProfileMix {
       case 10 -> Profile.ROUTINE;
       case 11 -> Profile.MISTAKES;
       case 12 -> Profile.POLICIES;
-      // Places 4 to 6 are SWARM, and places 13 to 19 are SHORT.
+      case 19 -> Profile.BUSY;
+      // Places 4 to 6 are SWARM, and places 13 to 18 are SHORT.
       default -> place < SWARMS + 4 ? Profile.SWARM : Profile.SHORT;
     };
   }

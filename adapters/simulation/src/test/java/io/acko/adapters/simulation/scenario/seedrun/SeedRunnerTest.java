@@ -130,7 +130,8 @@ class SeedRunnerTest {
                 .collect(Collectors.groupingBy(profile -> profile, Collectors.counting())))
         .isEqualTo(
             Map.ofEntries(
-                Map.entry(Profile.SHORT, 8L),
+                Map.entry(Profile.SHORT, 7L),
+                Map.entry(Profile.BUSY, 1L),
                 Map.entry(Profile.POLICIES, 1L),
                 Map.entry(Profile.MISTAKES, 1L),
                 Map.entry(Profile.ROUTINE, 1L),
