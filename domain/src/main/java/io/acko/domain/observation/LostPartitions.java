@@ -10,13 +10,15 @@ import java.util.regex.Pattern;
  * in {@code migrate_fresh_partitions}, but only until its next rebalance.
  *
  * @param clusterKey the cluster that lacked them
+ * @param sizeBefore how many members the server's previous cluster had
  * @param uptime how long the server had run by then
  */
-public record LostPartitions(String clusterKey, Duration uptime) {
-  private static final Pattern TEXT = Pattern.compile("([0-9A-F]{1,16}) ([0-9]{1,15})");
+public record LostPartitions(String clusterKey, int sizeBefore, Duration uptime) {
+  private static final Pattern TEXT =
+      Pattern.compile("([0-9A-F]{1,16}) ([0-9]{1,3}) ([0-9]{1,15})");
 
   public String text() {
-    return clusterKey + " " + uptime.toSeconds();
+    return clusterKey + " " + sizeBefore + " " + uptime.toSeconds();
   }
 
   public static Optional<LostPartitions> parse(String text) {
@@ -25,6 +27,8 @@ public record LostPartitions(String clusterKey, Duration uptime) {
         .map(
             match ->
                 new LostPartitions(
-                    match.group(1), Duration.ofSeconds(Long.parseLong(match.group(2)))));
+                    match.group(1),
+                    Integer.parseInt(match.group(2)),
+                    Duration.ofSeconds(Long.parseLong(match.group(3)))));
   }
 }

@@ -71,6 +71,15 @@ public record Journal(List<Disruption> entries) {
                 entry.type() instanceof DisruptionType.Restart && entry.pods().containsKey(pod));
   }
 
+  /** Returns the UIDs of the pods with this name that are restarted because they were outdated. */
+  public List<Uid> outdated(String pod) {
+    return entries.stream()
+        .filter(
+            entry -> entry.type().equals(new DisruptionType.Repair(RestartReason.SERVER_OUTDATED)))
+        .flatMap(entry -> Stream.ofNullable(entry.pods().get(pod)))
+        .toList();
+  }
+
   /**
    * Returns whether a repair is to refill the pod with this UID. Another repair, such as that of a
    * lost pod, can replace the pod of a planned refill.

@@ -886,7 +886,7 @@ public enum Reason implements ApiEnum {
       "DeleteInDoubt",
       Category.WAITING,
       "a delete has timed out, and the pod cannot start empty until its agent has compared the record counts of the replicas",
-      "wait; this normally takes a few seconds"),
+      "wait; this takes about 15 seconds after the last timeout. If deletes keep timing out, lower the load"),
   HOLD_NOT_PREPARED(
       "HoldNotPrepared",
       Category.WAITING,

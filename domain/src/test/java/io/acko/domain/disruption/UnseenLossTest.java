@@ -25,8 +25,12 @@ class UnseenLossTest {
   private final TestCluster cluster = TestCluster.stable(Clusters.persistent(3));
 
   private Optional<PossibleDataLoss> reportOf(String clusterKey, Duration age) {
+    return reportOf(clusterKey, /* sizeBefore= */ 5, age);
+  }
+
+  private Optional<PossibleDataLoss> reportOf(String clusterKey, int sizeBefore, Duration age) {
     cluster.joined("C0C").reporting("statistics/uptime", String.valueOf(UPTIME.toSeconds()));
-    LostPartitions loss = new LostPartitions(clusterKey, UPTIME.minus(age));
+    LostPartitions loss = new LostPartitions(clusterKey, sizeBefore, UPTIME.minus(age));
     AgentState agent =
         new AgentState(
             POD,
@@ -52,6 +56,11 @@ class UnseenLossTest {
   void lossThatTheOperatorHasJudgedIsNotReportedAgain() {
     assertThat(reportOf("B0B", Duration.ofHours(2))).isEmpty();
     assertThat(reportOf(TestCluster.KEY, Duration.ofSeconds(20))).isEmpty();
+  }
+
+  @Test
+  void splitInWhichAllServersHaveRunOnIsNoLoss() {
+    assertThat(reportOf("B0B", /* sizeBefore= */ 3, Duration.ofSeconds(20))).isEmpty();
   }
 
   @Test

@@ -63,7 +63,10 @@ final class AwaitProof implements PodTask<SurplusProof.Result> {
         .orElseGet(() -> new SurplusProof.Silence(AgentQuery.ask(ports, host), canBeJoined(host)));
   }
 
-  /** All seeds have the same heartbeat port. Without a seed, the pod cannot test it. */
+  /**
+   * All seeds have the same heartbeat port. A server can also learn a member's address from the
+   * others, so a missing name is no obstacle.
+   */
   private boolean canBeJoined(String host) {
     return ports.ownConf().seeds().stream()
         .limit(1)
@@ -71,7 +74,7 @@ final class AwaitProof implements PodTask<SurplusProof.Result> {
             seed -> {
               try (var member =
                   ports.network().connect(new HostAndPort(host, seed.port()), CONNECT_TIMEOUT)) {
-                return member.state() == PortState.OPEN;
+                return member.state() == PortState.OPEN || member.state() == PortState.UNRESOLVED;
               }
             });
   }

@@ -53,7 +53,9 @@ public final class NoteLostPartitions implements PodTask<Boolean> {
       }
       if (Rebalances.hasLostPartitions(cluster.size(), size.get(), fields.get())) {
         new AgentNotes(ports)
-            .noteLoss(namespace, new LostPartitions(key, Duration.ofSeconds(uptime.get())));
+            .noteLoss(
+                namespace,
+                new LostPartitions(key, cluster.size(), Duration.ofSeconds(uptime.get())));
       }
     }
     cluster = cluster.joined(key, size.get(), ports.clock().elapsed());

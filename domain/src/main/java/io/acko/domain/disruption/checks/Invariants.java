@@ -3,6 +3,7 @@ package io.acko.domain.disruption.checks;
 import static io.acko.domain.disruption.checks.SafetyCheck.BELOW_DATA_LIMIT;
 import static io.acko.domain.disruption.checks.SafetyCheck.DATA_PERSISTED;
 import static io.acko.domain.disruption.checks.SafetyCheck.DELETES_KEPT;
+import static io.acko.domain.disruption.checks.SafetyCheck.DOUBTED_STORAGE_KEPT;
 import static io.acko.domain.disruption.checks.SafetyCheck.ENOUGH_CAPACITY;
 import static io.acko.domain.disruption.checks.SafetyCheck.ENOUGH_NODES;
 import static io.acko.domain.disruption.checks.SafetyCheck.GENERATION_OBSERVED;
@@ -76,8 +77,8 @@ import java.util.Set;
  *   <li>{@link #oneAtATime}: REMOVED_PODS_GONE, OTHER_PODS_READY, REBALANCED, NO_MIGRATIONS,
  *       STABLE, NO_OTHER_DISRUPTION
  *   <li>{@link #currentCopySurvives}: REPLICA_AVAILABLE, REPLICAS_COMPLETE, REPLICAS_COUNTED,
- *       NO_RECORDS_EVICTED
- *   <li>{@link #noStaleCopyWins}: DELETES_KEPT, NO_LASTING_DOUBT, NO_RECENT_DOUBT
+ *       NO_RECORDS_EVICTED, NO_RECENT_DOUBT, DOUBTED_STORAGE_KEPT
+ *   <li>{@link #noStaleCopyWins}: DELETES_KEPT, NO_LASTING_DOUBT
  *   <li>{@link #oneCluster}: NODE_IDS_UNIQUE, SIZE, INTEGRITY, MEMBERSHIP, SAME_CLUSTER_KEY,
  *       NAMESPACES_AGREE, REPLICATION_FACTOR_UNCHANGED
  *   <li>{@link #serviceRemains}: NO_STOP_WRITES, UPDATED_PODS_READY, MINIMUM_LOWERED,
@@ -174,6 +175,9 @@ final class Invariants {
     if (effect.takesCopyAway()) {
       require(REPLICA_AVAILABLE, REPLICAS_COMPLETE, REPLICAS_COUNTED, NO_RECORDS_EVICTED);
     }
+    if (effect.takesCopyAway() && isByOperator() && !effect.repairs()) {
+      require(NO_RECENT_DOUBT, DOUBTED_STORAGE_KEPT);
+    }
     if (shrinksCluster()) {
       require(UNREADY_POD_IGNORABLE, RECORDS_COUNTED);
     }
@@ -200,7 +204,7 @@ final class Invariants {
       require(LOST_SERVER_GONE, VOLUMES_EXCLUSIVE);
     }
     if (effect.returns() == Returns.AS_SPECIFIED && !effect.repairs()) {
-      require(DELETES_KEPT, NO_LASTING_DOUBT, NO_RECENT_DOUBT);
+      require(DELETES_KEPT, NO_LASTING_DOUBT);
     }
   }
 

@@ -173,7 +173,11 @@ public enum SafetyCheck {
   DELETES_KEPT(Reason.DELETED_RECORDS_WOULD_RETURN, new WithLastResorts(ReturningDeletes::check)),
   /** No pod keeps its storage for a doubt about a delete that its agent has failed to refute. */
   NO_LASTING_DOUBT(
-      Reason.DELETED_RECORDS_WOULD_RETURN, new WithLastResorts(OpenDoubts::checkLasting)),
+      Reason.DELETED_RECORDS_WOULD_RETURN,
+      new WithLastResorts(OpenDoubts::checkLastingKeepsStorage)),
+  /** No storage is discarded while its agent has such a doubt. */
+  DOUBTED_STORAGE_KEPT(
+      Reason.REPLICAS_INCOMPLETE, new WithLastResorts(OpenDoubts::checkLastingLosesStorage)),
   /** No agent of a target is still examining a delete that has timed out. */
   NO_RECENT_DOUBT(Reason.DELETE_IN_DOUBT, OpenDoubts::checkRecent),
   /** Record counts are known, so that they can be compared after the scale-down. */

@@ -98,7 +98,10 @@ public record MissingWrites(SafetyContext context, String namespace) {
         .toList();
   }
 
-  private boolean hasNoRoomForMark(String pod) {
+  /**
+   * Returns whether the pod's server has all set names in use, and so cannot mark a missed write.
+   */
+  public boolean hasNoRoomForMark(String pod) {
     return context
         .node(pod)
         .known()

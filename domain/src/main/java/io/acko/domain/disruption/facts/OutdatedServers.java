@@ -9,8 +9,6 @@ import io.acko.domain.observation.AgentState;
 import io.acko.domain.observation.NextStart;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.state.topology.SurplusRecords;
-import io.acko.domain.status.DisruptionType;
-import io.acko.domain.status.RestartReason;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,12 +58,8 @@ public final class OutdatedServers {
   }
 
   private static boolean replacesOutdatedPod(SafetyContext context, ObservedPod pod) {
-    return context.operatorState().journal().entries().stream()
-        .filter(
-            entry -> entry.type().equals(new DisruptionType.Repair(RestartReason.SERVER_OUTDATED)))
-        .anyMatch(
-            entry ->
-                entry.pods().containsKey(pod.name()) && !entry.pods().containsValue(pod.uid()));
+    return context.operatorState().journal().outdated(pod.name()).stream()
+        .anyMatch(uid -> !uid.equals(pod.uid()));
   }
 
   /** After the outage of a Kubernetes node, its pod can still show a container that has ended. */

@@ -257,6 +257,11 @@ public record SafetyContext(
     return refused.size() == 1 ? Optional.of(refused.getFirst()) : Optional.empty();
   }
 
+  private boolean isRestarted(String name) {
+    return operatorState.journal().restarts(name)
+        || !operatorState.journal().outdated(name).isEmpty();
+  }
+
   /**
    * Returns whether {@code maxIgnorablePods} can exclude the pod. The pod's server must never have
    * started, and the pod must not be terminating or in a refill. A desired pod that the operator
@@ -266,7 +271,7 @@ public record SafetyContext(
     return pod(name)
             .filter(pod -> pod.server() == ServerContainerState.ABSENT && !pod.terminating())
             .isPresent()
-        && !(operatorState.journal().restarts(name) && facts(name).desired())
+        && !(isRestarted(name) && facts(name).desired())
         && operatorState.journal().active().stream()
             .noneMatch(
                 entry ->

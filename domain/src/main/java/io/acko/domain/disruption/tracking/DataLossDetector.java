@@ -168,19 +168,26 @@ public final class DataLossDetector {
     Optional<PossibleDataLoss> records = lostStorage(context, reported, time);
     // An accepted loss, such as that of a cache, must not hide a loss in the other namespace.
     return records.isEmpty() || isAccepted(context, records.get())
-        ? overwritten(context, time)
+        ? unseen(context, reported, time)
+            .or(() -> overwritten(context, time))
             .or(() -> recentWrites(context, time))
             .or(() -> records)
-            .or(() -> unseen(context, reported, time))
         : records;
   }
 
   /** The servers show no cause, so a loss that is reported for this incident stays. */
   private static Optional<PossibleDataLoss> unseen(
       SafetyContext context, Optional<PossibleDataLoss> reported, Instant time) {
-    return reported.filter(loss -> loss.time().equals(time)).isPresent() || hibernates(context)
-        ? Optional.empty()
-        : lossOf(UnseenLosses.of(context), time, PossibleDataLoss.Kind.STORAGE_LOST);
+    SortedMap<String, List<String>> affected = UnseenLosses.of(context);
+    boolean isReported =
+        reported
+            .filter(
+                loss ->
+                    loss.time().equals(time) && loss.kind() != PossibleDataLoss.Kind.RECENT_WRITES)
+            .filter(loss -> loss.namespaces().containsAll(affected.keySet()))
+            .isPresent();
+    return lossOf(affected, time, PossibleDataLoss.Kind.STORAGE_LOST)
+        .filter(loss -> !isReported && !hibernates(context) && !isAccepted(context, loss));
   }
 
   /**

@@ -1,7 +1,6 @@
 package io.acko.domain.disruption.tracking;
 
 import io.acko.domain.disruption.checks.NodeLossChecks;
-import io.acko.domain.disruption.facts.DataLossOverride;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.records.NamespaceRecords;
 import io.acko.domain.observation.LostPartitions;
@@ -20,39 +19,51 @@ import java.util.stream.Stream;
 final class UnseenLosses {
   private UnseenLosses() {}
 
-  /** Returns the pods that were missing from such a cluster, by Aerospike namespace. */
+  /** Returns the pods whose servers have not run since such a loss, by Aerospike namespace. */
   static SortedMap<String, List<String>> of(SafetyContext facts) {
     SortedMap<String, List<String>> affected = new TreeMap<>();
     for (NamespaceRecords records : facts.records().all()) {
-      String name = records.name();
-      List<String> members =
-          facts.observed().pods().stream()
-              .map(ObservedPod::name)
-              .filter(pod -> lossSinceStable(facts, pod, name).isPresent())
-              .toList();
-      if (!members.isEmpty() && !isExplained(facts, records)) {
-        affected.put(
-            name, facts.topology().pods().stream().filter(pod -> !members.contains(pod)).toList());
-      }
+      facts.observed().pods().stream()
+          .flatMap(pod -> stoppedInLossSeenBy(facts, pod.name(), records.name()).stream())
+          .findFirst()
+          .filter(_ -> !isExplained(facts, records))
+          .ifPresent(pods -> affected.put(records.name(), pods));
     }
     return affected;
   }
 
-  /** The operator has judged everything before the last stable cluster. */
-  private static Optional<LostPartitions> lossSinceStable(
+  private static Optional<List<String>> stoppedInLossSeenBy(
       SafetyContext facts, String pod, String namespace) {
-    Optional<Duration> uptime = facts.node(pod).flatMap(node -> node.host().uptime()).known();
-    return facts
-        .observed()
-        .agent(pod)
-        .map(agent -> agent.losses().get(namespace))
-        .filter(
-            loss ->
-                uptime
-                    .filter(now -> isAfterLastStable(facts, loss, now.minus(loss.uptime())))
-                    .isPresent());
+    Optional<LostPartitions> loss =
+        facts.observed().agent(pod).map(agent -> agent.losses().get(namespace));
+    Optional<Duration> age =
+        loss.flatMap(one -> uptime(facts, pod).map(now -> now.minus(one.uptime())));
+    if (age.isEmpty() || !isAfterLastStable(facts, loss.orElseThrow(), age.get())) {
+      return Optional.empty();
+    }
+    List<String> survivors =
+        facts.observed().pods().stream()
+            .filter(one -> mayHaveRunFor(facts, one, age.get()))
+            .map(ObservedPod::name)
+            .toList();
+    // In a split, the other side still has the partitions.
+    return Optional.of(
+            facts.topology().pods().stream().filter(one -> !survivors.contains(one)).toList())
+        .filter(_ -> survivors.size() < loss.orElseThrow().sizeBefore());
   }
 
+  /** The evidence stays until the cluster is stable, so a silent server can be judged later. */
+  private static boolean mayHaveRunFor(SafetyContext facts, ObservedPod pod, Duration time) {
+    return uptime(facts, pod.name())
+        .map(uptime -> uptime.compareTo(time) >= 0)
+        .orElse(pod.server().isServing());
+  }
+
+  private static Optional<Duration> uptime(SafetyContext facts, String pod) {
+    return facts.node(pod).flatMap(node -> node.host().uptime()).known();
+  }
+
+  /** The operator has judged everything before the last stable cluster. */
   private static boolean isAfterLastStable(SafetyContext facts, LostPartitions loss, Duration age) {
     return !age.isNegative()
         && facts
@@ -62,7 +73,7 @@ final class UnseenLosses {
             .isPresent();
   }
 
-  /** If the operator knows of enough absent pods, or of a consent, the other rules decide. */
+  /** If the operator knows of enough absent pods, the other rules decide. */
   private static boolean isExplained(SafetyContext facts, NamespaceRecords records) {
     List<String> absent =
         Stream.of(
@@ -73,7 +84,6 @@ final class UnseenLosses {
             .distinct()
             .toList();
     return records.couldHoldAllCopies(absent)
-        || facts.dataLossOverride().caches().contains(records.name())
-        || facts.dataLossOverride().covers(records.name(), DataLossOverride.Loss.RECORDS);
+        || facts.dataLossOverride().caches().contains(records.name());
   }
 }

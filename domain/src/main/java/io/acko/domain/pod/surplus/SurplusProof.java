@@ -80,7 +80,7 @@ public record SurplusProof(Claim claim, Round round, boolean wasConvincing, Proo
    * The member has not responded.
    *
    * @param agent the state of the member's agent, if that has responded
-   * @param canBeJoined whether the member accepts a connection on its heartbeat port
+   * @param canBeJoined false if the member's heartbeat port is known to be out of reach
    */
   public record Silence(Optional<AgentState> agent, boolean canBeJoined) implements Answer {}
 

@@ -23,8 +23,11 @@ public record Doubt(
     Duration pendingSince,
     Duration comparedAt,
     CountComparison comparison) {
-  /** A master repeats a write after {@code transaction-retry-ms}, by default one second. */
-  public static final Duration QUIET_TIME = Duration.ofSeconds(2);
+  /**
+   * How long a delete can still be on its way. A connection between two servers that loses packets
+   * is closed after 11 s with the default {@code fabric} settings ({@code socket.c}).
+   */
+  public static final Duration QUIET_TIME = Duration.ofSeconds(12);
 
   /** A doubt that is open for this long in a stable cluster may not end by itself. */
   public static final Duration LASTING = Duration.ofMinutes(1);
@@ -55,20 +58,12 @@ public record Doubt(
         clusterKey, replaced, excusableSince, timedOutAt, now, comparedAt, CountComparison.NEW);
   }
 
-  /** If all members have responded, none of them had left when the delete timed out. */
   Doubt after(List<CountComparison.Reading> readings, Duration now) {
     CountComparison next = comparison;
     for (CountComparison.Reading reading : readings) {
       next = next.after(reading);
     }
-    return new Doubt(
-        clusterKey,
-        replaced,
-        excusableSince.filter(_ -> readings.isEmpty()),
-        timedOutAt,
-        pendingSince,
-        now,
-        next);
+    return new Doubt(clusterKey, replaced, excusableSince, timedOutAt, pendingSince, now, next);
   }
 
   Doubt withoutExcuse() {

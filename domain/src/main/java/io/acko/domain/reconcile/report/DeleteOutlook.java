@@ -1,5 +1,6 @@
 package io.acko.domain.reconcile.report;
 
+import io.acko.domain.disruption.facts.MissingWrites;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.disruption.facts.SurplusNamespaces;
 import io.acko.domain.observation.NextStart;
@@ -73,10 +74,12 @@ final class DeleteOutlook {
                     ? ofStableCluster(namespace)
                     : Optional.of("a pod is away or partitions migrate"))
         .map(RETURN::concat)
-        .orElse(
-            observed.aerospike().agents().isEmpty()
-                ? SURVIVE + ", unless a pod has a doubt; no agent reports its state"
-                : SURVIVE);
+        .or(
+            () ->
+                cause(
+                    pod -> nextStart(pod, namespace).isEmpty(),
+                    SURVIVE + " unless a pod has a doubt, which is not known for %s"))
+        .orElse(SURVIVE);
   }
 
   private boolean isStable() {
@@ -89,6 +92,11 @@ final class DeleteOutlook {
       return Optional.of(whyNotAllowed(namespace));
     }
     return cause(pod -> !pod.containers().hasSurplusScript(), "ACKO or release 0.1.0 created %s")
+        .or(
+            () ->
+                cause(
+                    pod -> new MissingWrites(facts, namespace).hasNoRoomForMark(pod.name()),
+                    "all set names are in use on %s"))
         .or(
             () ->
                 cause(

@@ -154,18 +154,15 @@ class LateDeleteWatchTest {
   @CsvSource(
       textBlock =
           """
-          # withdrawn, new size, second, all members have responded
-          true,  2, 210, false
-          false, 2, 211, false
-          true,  3, 201, false
-          false, 4, 201, false
-          true,  0, 203, false
-          false, 0, 203, true
+          # withdrawn, new size, second
+          true,  2, 210
+          false, 2, 211
+          true,  3, 201
+          false, 4, 201
+          true,  0, 203
           """)
-  void onlyAnEarlyDepartureWithdrawsTheNote(
-      boolean isWithdrawn, int size, int second, boolean haveResponded) {
-    LateDeleteWatch watch =
-        suspicious().afterComparison(haveResponded ? UNEQUAL : List.of(), at(201));
+  void onlyAnEarlyDepartureWithdrawsTheNote(boolean isWithdrawn, int size, int second) {
+    LateDeleteWatch watch = suspicious();
 
     LateDeleteWatch.Step step = watch.onClusterChange(CLUSTER, size, at(second));
 
@@ -194,8 +191,8 @@ class LateDeleteWatchTest {
 
     LateDeleteWatch again = respond(compared, "client_delete_timeout=2", 202, NOTE).next();
 
-    assertThat(again.isDueForComparison(at(203))).isFalse();
-    assertThat(again.isDueForComparison(at(204))).isTrue();
+    assertThat(again.isDueForComparison(at(213))).isFalse();
+    assertThat(again.isDueForComparison(at(214))).isTrue();
     assertThat(respond(compared.whileUnstable(at(202)), TIMEOUT, 202, NOTE).next().doubt())
         .isPresent();
     assertThat(
@@ -231,10 +228,10 @@ class LateDeleteWatchTest {
 
   @ParameterizedTest
   @CsvSource({
-    "true, 1, 202, 100",
-    "false, 1, 201, 100",
-    "false, 0, 202, 100",
-    "false, 1, 202, 201"
+    "true, 1, 212, 100",
+    "false, 1, 211, 100",
+    "false, 0, 212, 100",
+    "false, 1, 212, 211"
   })
   void doubtEndsWithTheRetransmissionsWhereRecordsExpire(
       boolean ends, int expired, int second, int changed) {

@@ -346,7 +346,7 @@ abstract class SurplusCases {
       watch.await(this::hasWitness);
       nodes.getFirst().set(counter);
       watch.await(() -> !hasWitness());
-      watch.awaitRounds(3);
+      watch.awaitRounds(13);
       nodes.forEach(node -> node.set("cluster_key=A1"));
       watch.awaitRounds(2);
     }
@@ -517,7 +517,9 @@ abstract class SurplusCases {
       watch.await(this::hasWitness);
       nodes.getFirst().set("client_delete_timeout=1");
       watch.await(() -> !hasWitness());
-      watch.awaitRounds(3);
+      watch.awaitRounds(11);
+      assertThat(hasWitness()).as("while the delete can still be on its way").isFalse();
+      watch.awaitRounds(2);
     }
     checkLastDeletes();
     nodes.forEach(node -> node.set(WITHOUT_POD));

@@ -153,7 +153,7 @@ class SurplusTest extends SurplusCases {
     task.step();
 
     assertThat(new AgentNotes(pod.ports()).state(true).losses())
-        .isEqualTo(Map.of("test", new LostPartitions("B0", Duration.ofSeconds(120))));
+        .isEqualTo(Map.of("test", new LostPartitions("B0", 3, Duration.ofSeconds(120))));
   }
 
   @Test

@@ -19,6 +19,7 @@ import io.acko.domain.aerospike.info.CommitLevel;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.AgentRuntime;
 import io.acko.domain.manifest.OlderScripts;
+import io.acko.domain.pod.witness.Doubt;
 import io.acko.domain.pod.witness.NamespaceReport;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.LifecycleSettings;
@@ -201,7 +202,7 @@ public final class SurplusStarts implements Oracle, MeshListener {
   private boolean mayHaveOpenDoubt(Server server) {
     long now = mesh.time().now();
     boolean wasRestless = now < disturbedUntil + TIME_TO_ASK || now < startedAt + TIME_TO_SETTLE;
-    long since = now - (wasRestless ? TIME_TO_SETTLE : TIME_TO_ASK);
+    long since = now - (wasRestless ? TIME_TO_SETTLE : Doubt.QUIET_TIME.toMillis() + TIME_TO_ASK);
     return server.namespaces().stream().anyMatch(data -> data.hasDeleteTimeoutSince(since));
   }
 

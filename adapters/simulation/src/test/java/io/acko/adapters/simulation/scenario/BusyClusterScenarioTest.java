@@ -54,10 +54,10 @@ class BusyClusterScenarioTest {
   }
 
   @Test
-  void podThatIsDeletedJustAfterAStallRefutesItsDoubtFirst() {
+  void podThatIsDeletedSoonAfterAStallRefutesItsDoubtFirst() {
     timeOutDeletesOnAllPodsBut(OTHER);
 
-    cluster.advance(Duration.ofMillis(1_500)).deletePod(POD).advance(SETTLED).awaitReady();
+    cluster.advance(Duration.ofSeconds(11)).deletePod(POD).advance(SETTLED).awaitReady();
 
     assertDeletesHaveLasted();
     assertThat(outlook()).isEqualTo("would stay deleted");
@@ -68,7 +68,7 @@ class BusyClusterScenarioTest {
     List<String> before = cluster.podUids();
     timeOutDeletesOnAllPodsBut(OTHER);
     cluster.edit(spec -> spec.image(IMAGE));
-    for (int second = 0; second < 50; second++) {
+    for (int second = 0; second < 30; second++) {
       timeOutDeletesOnAllPodsBut(OTHER);
       cluster.advance(Duration.ofSeconds(1));
     }
