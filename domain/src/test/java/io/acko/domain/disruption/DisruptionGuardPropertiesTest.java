@@ -183,7 +183,7 @@ class DisruptionGuardPropertiesTest {
 
   /**
    * Shows that every check can fail. The exceptions are covered by the guard, rolling restart, lost
-   * pod, stop-writes, hold, refill, data limit and mutating admission tests.
+   * pod, stop-writes, hold, refill, doubt, data limit and mutating admission tests.
    */
   @Test
   @Tag("full")
@@ -220,6 +220,9 @@ class DisruptionGuardPropertiesTest {
             SafetyCheck.ENOUGH_NODES,
             SafetyCheck.OTHERS_HOLD_RECORDS,
             SafetyCheck.DELETES_KEPT,
+            SafetyCheck.NO_LASTING_DOUBT,
+            SafetyCheck.DOUBTED_STORAGE_KEPT,
+            SafetyCheck.NO_RECENT_DOUBT,
             SafetyCheck.BELOW_DATA_LIMIT,
             SafetyCheck.HOLD_PREPARED);
   }
