@@ -69,7 +69,7 @@ class OpenDoubtsTest {
     assertThat(blockers(RESTART, TARGET, NextStart.IN_LASTING_DOUBT))
         .doesNotContain(SafetyCheck.DOUBTED_STORAGE_KEPT);
 
-    cluster.accept(Loss.DELETES, "test");
+    cluster.accept(Loss.DELETES, "test").reporting("namespace/test/stop_writes", "true");
     assertThat(blockers(REMOVAL, TARGET, NextStart.IN_LASTING_DOUBT))
         .contains(SafetyCheck.DOUBTED_STORAGE_KEPT);
 

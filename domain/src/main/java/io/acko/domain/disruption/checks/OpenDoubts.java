@@ -85,7 +85,7 @@ final class OpenDoubts {
         .toList();
   }
 
-  /** While a node is full, another check allows only the restarts that add room. */
+  /** A restart that ends stop-writes may bring deleted records back, but not lose a record. */
   private static Stream<Doubted> doubts(SafetyContext context, NextStart state) {
     return context.targets().stream()
         .flatMap(pod -> context.observed().agent(pod).stream())
@@ -95,7 +95,7 @@ final class OpenDoubts {
                     .filter(one -> one.getValue() == state)
                     .map(one -> new Doubted(context, agent.pod(), one.getKey())))
         .filter(
-            one -> FullNodes.of(context).isEmpty() && (one.losesStorage() || one.wouldStartEmpty()))
+            one -> one.losesStorage() || (one.wouldStartEmpty() && FullNodes.of(context).isEmpty()))
         .filter(one -> !context.dataLossOverride().covers(one.namespace(), one.loss()));
   }
 }

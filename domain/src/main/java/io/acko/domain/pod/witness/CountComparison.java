@@ -13,14 +13,17 @@ import java.util.List;
  * fake a difference or hide one, so the equal readings must outnumber the others.
  */
 public final class CountComparison {
-  /** By how many the equal readings of a partition must outnumber the unequal ones. */
-  public static final int LEAD = 3;
+  /**
+   * By how many the equal readings of a partition must outnumber the unequal ones. If writes hide a
+   * difference in a quarter of the readings, it gets this lead with a chance of about (1/3)^8.
+   */
+  public static final int LEAD = 8;
 
   public static final CountComparison NEW =
       new CountComparison(new int[PartitionCounts.PARTITIONS]);
 
   /** Limits the debt of a partition, so that it is cleared soon after its difference has ended. */
-  private static final int LOWEST_LEAD = -6;
+  private static final int LOWEST_LEAD = -8;
 
   private final int[] leads;
 

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param clusterKey the server's cluster when the doubt began
  * @param replaced the witness that the note has replaced
  * @param excusableSince when the doubt began, as long as a departure could still explain it
- * @param timedOutAt when a delete last timed out or was sent again
+ * @param timedOutAt when a delete or a write last timed out or was sent again
  * @param pendingSince since when the cluster has been stable, and the doubt open
  * @param comparedAt when the agent last tried to compare the counts
  */

@@ -74,7 +74,7 @@ public record LateDeleteWatch(TimeoutCounts counts, Optional<Doubt> doubt) {
     boolean isExcused = knowsTimes && ClusterSighting.isRecent(cluster.changedAt(), now);
     Optional<Doubt> open =
         doubt
-            .map(known -> latest.showsLateDelete() ? known.afterTimeout(now) : known)
+            .map(known -> latest.showsDelay() ? known.afterTimeout(now) : known)
             .or(() -> ofStoredNote(pod, notes, now))
             .or(
                 () ->

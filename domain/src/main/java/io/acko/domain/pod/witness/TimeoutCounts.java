@@ -51,8 +51,12 @@ public record TimeoutCounts(Map<Group, String> values, Optional<Duration> writeD
     }
   }
 
-  /** The next counts, and whether they show a late delete that the earlier ones did not. */
-  public record Comparison(TimeoutCounts counts, boolean showsLateDelete) {}
+  /**
+   * The next counts, and what they show that the earlier ones did not.
+   *
+   * @param showsDelay whether any delete or write was late, so that others may still be queued
+   */
+  public record Comparison(TimeoutCounts counts, boolean showsLateDelete, boolean showsDelay) {}
 
   public TimeoutCounts {
     values = Map.copyOf(values);
@@ -70,7 +74,8 @@ public record TimeoutCounts(Map<Group, String> values, Optional<Duration> writeD
     boolean isLate =
         hasRisen.test(Group.LATE_DELETES)
             || (hasRisen.test(Group.LATE_WRITES) && ClusterSighting.isRecent(deletedAt, now));
-    return new Comparison(new TimeoutCounts(next, deletedAt), isLate);
+    return new Comparison(
+        new TimeoutCounts(next, deletedAt), isLate, isLate || hasRisen.test(Group.LATE_WRITES));
   }
 
   /** The file has no times, so a write that has ever removed its record may have done so now. */

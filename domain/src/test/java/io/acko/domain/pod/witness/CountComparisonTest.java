@@ -3,6 +3,7 @@ package io.acko.domain.pod.witness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,32 +24,36 @@ class CountComparisonTest {
         counts("S", before), List.of(counts("A", 0), counts("S", replica)), counts("S", after));
   }
 
-  /** Each letter is a reading: equal, lower or higher on the replica, or changed on this server. */
+  /**
+   * Each run is a number of readings that are equal, lower or higher on the replica, or changed.
+   */
   @ParameterizedTest
   @CsvSource({
-    "true, eee",
-    "false, ee",
-    "false, lll",
-    "false, hhh",
-    "false, eec",
-    "true, ecece",
-    "false, eele",
-    "true, eelee",
-    "true, eeelll",
-    "false, llllllllleeeeeeee",
-    "true, llllllllleeeeeeeee"
+    "true, 8e",
+    "false, 7e",
+    "false, 8l",
+    "false, 8h",
+    "false, 7e 1c",
+    "true, 7e 1c 1e",
+    "false, 7e 1l 1e",
+    "true, 7e 1l 2e",
+    "true, 8e 9l",
+    "false, 20l 15e",
+    "true, 20l 16e"
   })
-  void equalReadingsMustOutnumberTheOthers(boolean areEqual, String readings) {
+  void equalReadingsMustOutnumberTheOthers(boolean areEqual, String runs) {
     CountComparison comparison = CountComparison.NEW;
-    for (int index = 0; index < readings.length(); index++) {
-      comparison =
-          comparison.after(
-              switch (readings.charAt(index)) {
-                case 'e' -> reading(5, 5, 5);
-                case 'l' -> reading(5, 4, 5);
-                case 'h' -> reading(5, 6, 5);
-                default -> reading(5, 5, 6);
-              });
+    for (String run : runs.split(" ")) {
+      CountComparison.Reading reading =
+          switch (run.charAt(run.length() - 1)) {
+            case 'e' -> reading(5, 5, 5);
+            case 'l' -> reading(5, 4, 5);
+            case 'h' -> reading(5, 6, 5);
+            default -> reading(5, 5, 6);
+          };
+      for (int left = Integer.parseInt(run.substring(0, run.length() - 1)); left > 0; left--) {
+        comparison = comparison.after(reading);
+      }
     }
 
     assertThat(comparison.showsEqualCounts()).isEqualTo(areEqual);
@@ -60,8 +65,12 @@ class CountComparisonTest {
         new CountComparison.Reading(
             counts("A", 0), List.of(counts("S", 4), counts("S", 5)), counts("A", 0));
 
-    assertThat(CountComparison.NEW.after(reading).after(reading).after(reading).showsEqualCounts())
-        .isTrue();
+    assertThat(
+            Stream.iterate(CountComparison.NEW, one -> one.after(reading))
+                .skip(CountComparison.LEAD)
+                .findFirst())
+        .get()
+        .matches(CountComparison::showsEqualCounts);
   }
 
   @ParameterizedTest

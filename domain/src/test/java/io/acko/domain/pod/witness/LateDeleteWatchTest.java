@@ -24,9 +24,9 @@ class LateDeleteWatchTest {
   private static final NoteChange END_WITNESS =
       new NoteChange.OnlyFirst(new StoredWitness("demo-0-1 A0"));
   private static final List<CountComparison.Reading> EQUAL =
-      Collections.nCopies(3, CountComparisonTest.reading(5, 5, 5));
+      Collections.nCopies(CountComparison.LEAD, CountComparisonTest.reading(5, 5, 5));
   private static final List<CountComparison.Reading> UNEQUAL =
-      Collections.nCopies(3, CountComparisonTest.reading(5, 4, 5));
+      Collections.nCopies(CountComparison.LEAD, CountComparisonTest.reading(5, 4, 5));
   private static final String TIMEOUT = "client_delete_timeout=1";
 
   private static Duration at(int second) {
@@ -200,6 +200,16 @@ class LateDeleteWatchTest {
                 .next()
                 .doubt())
         .isPresent();
+  }
+
+  /** The delete may still wait in the same queue as that write. */
+  @Test
+  void timeoutOfAWriteProlongsAnOpenDoubt() {
+    LateDeleteWatch watch =
+        respond(suspicious(), TIMEOUT + ";client_write_timeout=1", 210, NOTE).next();
+
+    assertThat(watch.isDueForComparison(at(221))).isFalse();
+    assertThat(watch.isDueForComparison(at(222))).isTrue();
   }
 
   @Test
