@@ -24,7 +24,8 @@ import java.util.Optional;
  *
  * @param doubt present while each file must have the note. The watch then restores a missing one
  */
-public record LateDeleteWatch(TimeoutCounts counts, Optional<Doubt> doubt) {
+public record LateDeleteWatch(
+    TimeoutCounts counts, Expirations expirations, Optional<Doubt> doubt) {
   public static final LateDeleteWatch NEW = from(TimeoutCounts.NONE);
 
   /** The key in a note that was written outside a known cluster. */
@@ -35,7 +36,7 @@ public record LateDeleteWatch(TimeoutCounts counts, Optional<Doubt> doubt) {
 
   /** Returns a watch that continues with the counts that an earlier one has saved. */
   public static LateDeleteWatch from(TimeoutCounts saved) {
-    return new LateDeleteWatch(saved, Optional.empty());
+    return new LateDeleteWatch(saved, Expirations.NONE, Optional.empty());
   }
 
   /**
@@ -59,7 +60,7 @@ public record LateDeleteWatch(TimeoutCounts counts, Optional<Doubt> doubt) {
   public Step afterGap(
       String pod, InfoFields fields, StoredNotes notes, ClusterSighting cluster, Duration now) {
     return new LateDeleteWatch(
-            counts.withRecentDeletingWrites(now), doubt.map(Doubt::withoutExcuse))
+            counts.withRecentDeletingWrites(now), expirations, doubt.map(Doubt::withoutExcuse))
         .step(pod, fields, notes, cluster, /* knowsTimes= */ false, now);
   }
 
@@ -71,6 +72,7 @@ public record LateDeleteWatch(TimeoutCounts counts, Optional<Doubt> doubt) {
       boolean knowsTimes,
       Duration now) {
     TimeoutCounts.Comparison latest = counts.compareWith(fields, now);
+    Expirations expired = expirations.after(fields, now);
     boolean isExcused = knowsTimes && ClusterSighting.isRecent(cluster.changedAt(), now);
     Optional<Doubt> open =
         doubt
@@ -82,13 +84,14 @@ public record LateDeleteWatch(TimeoutCounts counts, Optional<Doubt> doubt) {
                             Doubt.begin(
                                 cluster.key().orElse(NO_CLUSTER), notes.first(), knowsTimes, now))
                         .filter(_ -> latest.showsLateDelete() && !isExcused));
-    if (open.filter(one -> isRefuted(one, fields, cluster, now)).isPresent()) {
+    if (open.filter(one -> isRefuted(one, expired.areOngoing(fields, now), cluster, now))
+        .isPresent()) {
       return new Step(
-          from(latest.counts()),
+          new LateDeleteWatch(latest.counts(), expired, Optional.empty()),
           open.map(one -> new NoteChange.OnlyFirst(one.successor(pod, cluster))));
     }
     return new Step(
-        new LateDeleteWatch(latest.counts(), open),
+        new LateDeleteWatch(latest.counts(), expired, open),
         open.filter(_ -> !notes.hasLateDeletesBesideEachFile())
             .map(one -> new NoteChange.Each(StoredWitness.ofLateDeletes(pod, one.clusterKey()))));
   }
@@ -102,15 +105,11 @@ public record LateDeleteWatch(TimeoutCounts counts, Optional<Doubt> doubt) {
   }
 
   private static boolean isRefuted(
-      Doubt open, InfoFields fields, ClusterSighting cluster, Duration now) {
+      Doubt open, boolean doRecordsExpire, ClusterSighting cluster, Duration now) {
     boolean isSettledMember =
         cluster.key().isPresent() && !ClusterSighting.isRecent(cluster.changedAt(), now);
     return open.comparison().showsEqualCounts()
-        || (open.haveRetransmissionsEnded(now) && isSettledMember && haveRecordsExpired(fields));
-  }
-
-  private static boolean haveRecordsExpired(InfoFields fields) {
-    return fields.count("expired_objects").known().orElse(0L) > 0;
+        || (open.haveRetransmissionsEnded(now) && isSettledMember && doRecordsExpire);
   }
 
   /**
@@ -122,12 +121,12 @@ public record LateDeleteWatch(TimeoutCounts counts, Optional<Doubt> doubt) {
 
   /** Takes the readings of one attempt. There are none if a member has not responded. */
   public LateDeleteWatch afterComparison(List<CountComparison.Reading> readings, Duration now) {
-    return new LateDeleteWatch(counts, doubt.map(one -> one.after(readings, now)));
+    return new LateDeleteWatch(counts, expirations, doubt.map(one -> one.after(readings, now)));
   }
 
   /** Takes the fact that the server migrates records, or has no cluster. */
   public LateDeleteWatch whileUnstable(Duration now) {
-    return new LateDeleteWatch(counts, doubt.map(one -> one.whileUnstable(now)));
+    return new LateDeleteWatch(counts, expirations, doubt.map(one -> one.whileUnstable(now)));
   }
 
   /**
@@ -142,6 +141,7 @@ public record LateDeleteWatch(TimeoutCounts counts, Optional<Doubt> doubt) {
     return new Step(
         new LateDeleteWatch(
             counts,
+            expirations,
             doubt
                 .filter(_ -> explained.isEmpty())
                 .map(one -> one.withoutExcuse().whileUnstable(now))),

@@ -257,6 +257,17 @@ class LateDeleteWatchTest {
     assertThat(step.change()).isEqualTo(Optional.of(RESTORE_WITNESS).filter(_ -> ends));
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, 102", "false, 101"})
+  void recordsThatHaveExpiredLongAgoEndNoDoubt(boolean ends, int period) {
+    String expired = "expired_objects=1;nsup-period=" + period + ";";
+    LateDeleteWatch watch = respond(LateDeleteWatch.NEW, expired + "a=0", 110, WITNESS).next();
+    watch = respond(watch, expired + TIMEOUT, 200, WITNESS).next();
+
+    assertThat(respond(watch, expired + TIMEOUT, 212, NOTE).next().doubt().isEmpty())
+        .isEqualTo(ends);
+  }
+
   @Test
   void doubtLastsAfterAMinuteOfStabilityAndIsThenComparedRarely() {
     StoredNotes notes = Responses.notes(NOTE);
