@@ -25,7 +25,7 @@ import java.util.Optional;
  * @param doubt present while each file must have the note. The watch then restores a missing one
  */
 public record LateDeleteWatch(
-    TimeoutCounts counts, Expirations expirations, Optional<Doubt> doubt) {
+    TimeoutCounts counts, ExpiredRecords expirations, Optional<Doubt> doubt) {
   public static final LateDeleteWatch NEW = from(TimeoutCounts.NONE);
 
   /** The key in a note that was written outside a known cluster. */
@@ -36,7 +36,7 @@ public record LateDeleteWatch(
 
   /** Returns a watch that continues with the counts that an earlier one has saved. */
   public static LateDeleteWatch from(TimeoutCounts saved) {
-    return new LateDeleteWatch(saved, Expirations.NONE, Optional.empty());
+    return new LateDeleteWatch(saved, ExpiredRecords.NONE, Optional.empty());
   }
 
   /**
@@ -72,7 +72,7 @@ public record LateDeleteWatch(
       boolean knowsTimes,
       Duration now) {
     TimeoutCounts.Comparison latest = counts.compareWith(fields, now);
-    Expirations expired = expirations.after(fields, now);
+    ExpiredRecords expired = expirations.after(fields, now);
     boolean isExcused = knowsTimes && ClusterSighting.isRecent(cluster.changedAt(), now);
     Optional<Doubt> open =
         doubt

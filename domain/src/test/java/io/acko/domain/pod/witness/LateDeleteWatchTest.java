@@ -40,7 +40,8 @@ class LateDeleteWatchTest {
   }
 
   private static LateDeleteWatch suspicious() {
-    return respond(LateDeleteWatch.NEW, "client_delete_timeout=1", 200, WITNESS).next();
+    return respond(LateDeleteWatch.NEW, "expired_objects=0;client_delete_timeout=1", 200, WITNESS)
+        .next();
   }
 
   @ParameterizedTest
@@ -261,11 +262,20 @@ class LateDeleteWatchTest {
   @CsvSource({"true, 102", "false, 101"})
   void recordsThatHaveExpiredLongAgoEndNoDoubt(boolean ends, int period) {
     String expired = "expired_objects=1;nsup-period=" + period + ";";
-    LateDeleteWatch watch = respond(LateDeleteWatch.NEW, expired + "a=0", 110, WITNESS).next();
+    LateDeleteWatch watch = respond(LateDeleteWatch.NEW, "expired_objects=0", 109, WITNESS).next();
+    watch = respond(watch, expired + "a=0", 110, WITNESS).next();
     watch = respond(watch, expired + TIMEOUT, 200, WITNESS).next();
 
     assertThat(respond(watch, expired + TIMEOUT, 212, NOTE).next().doubt().isEmpty())
         .isEqualTo(ends);
+  }
+
+  @Test
+  void restartedAgentDoesNotKnowWhenRecordsHaveExpired() {
+    String expired = "expired_objects=1;nsup-period=120";
+    LateDeleteWatch watch = respond(LateDeleteWatch.NEW, expired, 200, NOTE).next();
+
+    assertThat(respond(watch, expired, 212, NOTE).next().doubt()).isPresent();
   }
 
   @Test

@@ -7,16 +7,18 @@ import java.util.Optional;
 /**
  * Whether records expire on a server, in one namespace.
  *
- * @param count its {@code expired_objects}, which only rises
+ * @param count its {@code expired_objects}, which only rises; empty before the first reading, which
+ *     can count records from long ago
  * @param roseAt when the agent last saw it rise, by the agent's clock
  */
-public record Expirations(long count, Optional<Duration> roseAt) {
-  static final Expirations NONE = new Expirations(0, Optional.empty());
+public record ExpiredRecords(Optional<Long> count, Optional<Duration> roseAt) {
+  static final ExpiredRecords NONE = new ExpiredRecords(Optional.empty(), Optional.empty());
 
   /** Takes a response to {@code namespace/NAME}. */
-  Expirations after(InfoFields fields, Duration now) {
-    long present = fields.count("expired_objects").known().orElse(count);
-    return present > count ? new Expirations(present, Optional.of(now)) : this;
+  ExpiredRecords after(InfoFields fields, Duration now) {
+    Optional<Long> present = fields.count("expired_objects").known().or(() -> count);
+    return new ExpiredRecords(
+        present, count.isEmpty() || present.equals(count) ? roseAt : Optional.of(now));
   }
 
   /** A server removes expired records once in each {@code nsup-period}. */
