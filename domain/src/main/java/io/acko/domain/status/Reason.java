@@ -247,7 +247,7 @@ public enum Reason implements ApiEnum {
   REPLICAS_INCOMPLETE(
       "ReplicasIncomplete",
       Category.BLOCKED,
-      "an Aerospike node ran out of free blocks and may lack some writes, and the pod that has those writes would be emptied or removed",
+      "an Aerospike node may lack some writes, because it ran out of free blocks or a delete has timed out, and the pod that has those writes would be emptied or removed",
       "if deleted records have returned after a crash, delete those records again; whatever the cause, you can repeat the missing writes, or restart all pods once without a refill"
           + LastResort.ALTHOUGH_DELETES_RETURN,
       consent("the writes that only this pod has are lost")),
@@ -286,7 +286,8 @@ public enum Reason implements ApiEnum {
       "DeletedRecordsWouldReturn",
       Category.BLOCKED,
       "records were deleted or truncated, and a restart would bring them back: the pod cannot start empty, because the other pods have no room to copy its records, or may lack one of them",
-      "add pods, so that the copies fit; or " + KnownDeletes.REFILL_OR_KEEP,
+      "if deletes have timed out, follow the action in the status; if room is lacking, add pods, so that the copies fit; or "
+          + KnownDeletes.REFILL_OR_KEEP,
       consent(LastResort.DELETES_RETURN)),
   SPEC_WOULD_LOSE_DATA(
       "SpecWouldLoseData",
@@ -886,7 +887,7 @@ public enum Reason implements ApiEnum {
       "DeleteInDoubt",
       Category.WAITING,
       "a delete has timed out, and the pod cannot start empty until its agent has compared the record counts of the replicas",
-      "wait; this takes about 15 seconds after the last timeout. If deletes keep timing out, lower the load"),
+      "wait; this takes about 15 seconds after the last timeout. If writes or deletes keep timing out, lower the load"),
   HOLD_NOT_PREPARED(
       "HoldNotPrepared",
       Category.WAITING,

@@ -68,7 +68,7 @@ final class OpenDoubts {
             one ->
                 one.obstacle(
                     "The pod cannot start empty, so the restart would bring deleted records back",
-                    "if deletes still time out, lower the load or give the pods more CPU; check that the pods can reach each other on the service port"))
+                    "if writes or deletes still time out, lower the load; check that the pods can reach each other on the service port. Otherwise the replicas differ, and only a last resort ends the wait"))
         .toList();
   }
 

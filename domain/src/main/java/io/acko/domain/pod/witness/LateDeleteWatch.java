@@ -161,7 +161,10 @@ public record LateDeleteWatch(
    * @param saved the counts that the watch has last saved
    */
   public static Optional<NoteChange> atStop(String pod, TimeoutCounts saved, InfoFields fields) {
-    return saved.compareWith(fields, Duration.ZERO).showsLateDelete()
+    return saved
+            .withRecentDeletingWrites(Duration.ZERO)
+            .compareWith(fields, Duration.ZERO)
+            .showsLateDelete()
         ? Optional.of(new NoteChange.Each(StoredWitness.ofLateDeletes(pod, NO_CLUSTER)))
         : Optional.empty();
   }

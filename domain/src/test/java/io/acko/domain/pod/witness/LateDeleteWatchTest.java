@@ -279,6 +279,22 @@ class LateDeleteWatchTest {
   }
 
   @Test
+  void stopNotesTheTimeoutOfAWriteWhoseDeleteWasCountedARoundEarlier() {
+    TimeoutCounts saved =
+        TimeoutCounts.parse(
+            "test",
+            respond(LateDeleteWatch.NEW, "deleted_last_bin=1", 200, WITNESS)
+                .next()
+                .counts()
+                .text("test"));
+
+    assertThat(
+            LateDeleteWatch.atStop(
+                POD, saved, Responses.fields("deleted_last_bin=1;client_write_timeout=1")))
+        .isPresent();
+  }
+
+  @Test
   void doubtLastsAfterAMinuteOfStabilityAndIsThenComparedRarely() {
     StoredNotes notes = Responses.notes(NOTE);
     LateDeleteWatch watch = suspicious().afterComparison(UNEQUAL, at(258));
