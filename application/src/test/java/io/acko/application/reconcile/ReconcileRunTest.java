@@ -215,6 +215,7 @@ class ReconcileRunTest {
     assertThat(requestTypes())
         .containsExactly(
             IoRequest.Observe.class,
+            IoRequest.ReadAgents.class,
             IoRequest.ReadNodes.class,
             IoRequest.CheckSuccessors.class,
             IoRequest.ReadNodes.class,
@@ -227,13 +228,14 @@ class ReconcileRunTest {
     assertThat(requestTypes())
         .startsWith(
             IoRequest.Observe.class,
+            IoRequest.ReadAgents.class,
             IoRequest.ReadNodes.class,
             IoRequest.CheckSuccessors.class,
             IoRequest.ReadNodes.class,
             IoRequest.VerifyVersions.class,
             IoRequest.UpdateStatus.class,
             IoRequest.Write.class);
-    assertThat(((IoRequest.Write) asked.get(6)).step().disrupts()).isTrue();
+    assertThat(((IoRequest.Write) asked.get(7)).step().disrupts()).isTrue();
     assertThat(memory.guard().statusUncertain()).isFalse();
 
     memory = withGuard(StaleCacheGuard.NONE.withStatusUncertain(memory.guard().statusUncertain()));
@@ -241,6 +243,7 @@ class ReconcileRunTest {
     assertThat(requestTypes())
         .startsWith(
             IoRequest.Observe.class,
+            IoRequest.ReadAgents.class,
             IoRequest.ReadNodes.class,
             IoRequest.CheckSuccessors.class,
             IoRequest.ReadNodes.class,
@@ -285,8 +288,12 @@ class ReconcileRunTest {
     run(world.observed(), _ -> done());
 
     assertThat(requestTypes())
-        .containsExactly(IoRequest.Observe.class, IoRequest.ReadNodes.class, IoRequest.Write.class);
-    assertThat(((IoRequest.Write) asked.get(2)).step().target().name()).isEqualTo("demo-pdb");
+        .containsExactly(
+            IoRequest.Observe.class,
+            IoRequest.ReadAgents.class,
+            IoRequest.ReadNodes.class,
+            IoRequest.Write.class);
+    assertThat(((IoRequest.Write) asked.get(3)).step().target().name()).isEqualTo("demo-pdb");
 
     at = at.plus(Duration.ofHours(1));
     memory = withGuard(StaleCacheGuard.NONE);

@@ -23,7 +23,7 @@ run_server() {
 }
 
 # The server logs the first rejected write at once, and then one line in each ticker interval.
-rejections='\{[^}]+\} (out of space|replica write fail)|arenax alloc failed'
+rejections='\{[^}]+\} (out of space|replica write fail|record replace: failed)|arenax alloc failed'
 declare -A noted=()
 note_rejection() { [ -n "${noted[$1]:-}" ] || { echo "$1" >> __MISSED_WRITES_FILE__ && noted[$1]=1; }; }
 # After an abort, the cause is too far from the end of the log for the kubelet's fallback.

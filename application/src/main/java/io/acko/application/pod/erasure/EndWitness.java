@@ -3,17 +3,22 @@ package io.acko.application.pod.erasure;
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
 import io.acko.application.pod.state.AgentNotes;
+import io.acko.application.pod.state.AgentQuery;
 import io.acko.application.pod.witness.MemberQuery;
 import io.acko.application.pod.witness.UnwatchedMarks;
 import io.acko.application.pod.witness.WitnessFiles;
+import io.acko.domain.observation.AgentState;
 import io.acko.domain.observation.NextStart;
 import io.acko.domain.pod.StorageKind;
 import io.acko.domain.pod.StoredNamespace;
 import io.acko.domain.pod.erasure.StorageHeader;
 import io.acko.domain.pod.surplus.WitnessChoice;
+import io.acko.domain.pod.witness.ClusterSighting;
+import io.acko.domain.pod.witness.MemberReport;
 import io.acko.domain.pod.witness.NoteChange;
 import io.acko.domain.pod.witness.StoredWitness;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -33,7 +38,7 @@ final class EndWitness implements PodTask<Boolean> {
   private final Optional<StoredWitness> offer;
   private final Optional<StoredWitness> unanswered;
   private final WitnessFiles files;
-  private final Duration deadline;
+  private final Duration began;
 
   EndWitness(
       PodPorts ports,
@@ -45,7 +50,7 @@ final class EndWitness implements PodTask<Boolean> {
     this.namespace = namespace;
     this.offer = offer;
     this.files = new WitnessFiles(ports);
-    this.deadline = ports.clock().elapsed().plus(LONGEST_WAIT);
+    this.began = ports.clock().elapsed();
   }
 
   @Override
@@ -57,9 +62,9 @@ final class EndWitness implements PodTask<Boolean> {
       return new Done<>(true);
     }
     if (isInDoubt) {
-      if (!hasMemberOfOldCluster()) {
+      if (!mayStillBeMember()) {
         files.apply(namespace, WitnessChoice.afterLateDeletes(ports.pod().name(), offer));
-      } else if (ports.clock().elapsed().compareTo(deadline) < 0) {
+      } else if (waited().compareTo(LONGEST_WAIT) < 0) {
         WaitingNote.write(ports);
         return new Wait<>(PAUSE);
       } else if (!files.read(namespace).hasLateDeletes()) {
@@ -86,10 +91,29 @@ final class EndWitness implements PodTask<Boolean> {
     return true;
   }
 
-  private boolean hasMemberOfOldCluster() {
+  private boolean mayStillBeMember() {
     Optional<StorageHeader> header = files.header(namespace.firstPath());
-    return ports.peers().stream()
-        .flatMap(host -> MemberQuery.ask(ports, host).stream())
-        .anyMatch(peer -> header.filter(own -> own.wasUsedIn(peer.clusterKey())).isPresent());
+    List<String> keys =
+        ports.peers().stream()
+            .flatMap(host -> MemberQuery.ask(ports, host).stream())
+            .map(MemberReport::clusterKey)
+            .toList();
+    if (keys.isEmpty()) {
+      // Servers that this pod cannot reach notice its absence within that time too.
+      return waited().compareTo(ClusterSighting.CHANGE_WINDOW) < 0
+          && !ports.peers().isEmpty()
+          && ports.peers().stream().noneMatch(this::hasRestarted);
+    }
+    return keys.stream().anyMatch(key -> header.filter(own -> own.wasUsedIn(key)).isPresent());
+  }
+
+  private boolean hasRestarted(String host) {
+    return AgentQuery.ask(ports, host)
+        .filter(agent -> agent.server() != AgentState.Server.STARTED)
+        .isPresent();
+  }
+
+  private Duration waited() {
+    return ports.clock().elapsed().minus(began);
   }
 }

@@ -41,7 +41,15 @@ public final class MissedWrites {
   public static boolean needsMark(
       String namespace, Optional<InfoFields> fields, String rejections) {
     return isLogged(namespace, rejections)
-        || fields.filter(MissedWrites::isNearRejection).isPresent();
+        || fields.filter(one -> isNearRejection(one) || hasReadErrors(one)).isPresent();
+  }
+
+  /**
+   * A replica reads the old record to update a secondary index, and rejects the write if that fails
+   * ({@code record.c}).
+   */
+  static boolean hasReadErrors(InfoFields fields) {
+    return ofEachFile(fields, "read_errors").anyMatch(errors -> errors > 0);
   }
 
   /** Most of these warnings name their namespace. */

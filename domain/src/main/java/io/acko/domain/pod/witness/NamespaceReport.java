@@ -65,7 +65,10 @@ public record NamespaceReport(
         replicas(fields, clusterSize),
         commitsAll(fields),
         Numbers.get(fields, FRESH) > 0,
-        responses.mayHaveMissedWrites() || hasSkippedRecords(fields) || !isStored(fields),
+        responses.mayHaveMissedWrites()
+            || hasSkippedRecords(fields)
+            || MissedWrites.hasReadErrors(fields)
+            || !isStored(fields),
         Numbers.get(fields, SENT) - remaining,
         remaining > 0,
         isNear(used, Numbers.get(fields, STOP_AT))

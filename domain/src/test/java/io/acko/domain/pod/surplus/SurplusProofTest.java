@@ -96,6 +96,8 @@ class SurplusProofTest {
           """
           uptime=99                                        | b has restarted, or the clocks differ
           sets=marked                                      | b may lack records or writes
+          storage-engine.file[0].read_errors=1             | b may lack records or writes
+          storage-engine.file[0].read_errors=0             | proven
           stop_writes=true                                 | b is full
           cluster-stable=;migrate-threads=0                | b is held
           cluster-stable=;data_used_pct=69                 | b is crowded

@@ -226,6 +226,7 @@ abstract class SurplusCases {
         "data_avail_pct=0",
         // A small file is full although its reserved blocks count as available.
         "data_avail_pct=33;file[0].free_wblocks=20;file[1].free_wblocks=8",
+        "file[0].read_errors=1",
         "file[0].write_q=64;file[1].write_q=64"
       })
   @Tag("full")
@@ -425,6 +426,17 @@ abstract class SurplusCases {
     nodes.forEach(node -> node.set(WITHOUT_POD));
 
     assertThat(decide()).isEqualTo("keeps");
+    assertThat(storedWitness()).isEmpty();
+  }
+
+  @Test
+  void silenceOfAllOtherServersDoesNotEndANoteOfLateDeletesAtOnce() throws Exception {
+    write(WITNESS, "demo-0-1 A0 late-deletes\n");
+    nodes.forEach(node -> node.set("silent=true"));
+
+    assertThat(decide(9)).isEqualTo("waits");
+    assertThat(storedWitness()).contains("late-deletes");
+    assertThat(decide(12)).isEqualTo("keeps");
     assertThat(storedWitness()).isEmpty();
   }
 
