@@ -21,6 +21,7 @@ import io.acko.domain.status.ConditionType;
 import io.acko.domain.status.LastBackup;
 import io.acko.domain.status.Member;
 import io.acko.domain.status.MigrationStatus;
+import io.acko.domain.status.NamespaceStatus;
 import io.acko.domain.status.Problem;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
@@ -269,8 +270,13 @@ public final class StatusCalculator {
             && next.migration().equals(before.migration())
             && next.trueCondition(ConditionType.RECONCILING).isEmpty();
     return atRest
+        && outlooks(next).equals(outlooks(before))
         && !(next.namespaces().equals(before.namespaces())
             && next.problems().equals(before.problems()));
+  }
+
+  private static List<Optional<String>> outlooks(ClusterStatus status) {
+    return status.namespaces().values().stream().map(NamespaceStatus::deletesAfterCrash).toList();
   }
 
   private static boolean isEarlyInMigration(ClusterStatus status, Instant now) {

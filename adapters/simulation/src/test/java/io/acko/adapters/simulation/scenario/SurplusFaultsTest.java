@@ -15,6 +15,7 @@ import io.acko.adapters.simulation.kubernetes.ObjectKey;
 import io.acko.adapters.simulation.kubernetes.PodBehavior;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.pod.PortState;
 import io.acko.domain.status.Reason;
 import java.time.Duration;
 import java.time.Instant;
@@ -257,17 +258,26 @@ class SurplusFaultsTest {
     assertThat(cluster.status().problem(Reason.RECORDS_MAY_BE_LOST)).isPresent();
   }
 
-  /** Lets the pod start empty, and kills it when half of its records have arrived. */
+  /**
+   * Lets the pod start empty, and kills it when half of its records have arrived. Its agent cannot
+   * write a witness meanwhile, so its next server loads the partly filled files.
+   */
   private void killWhileFilled(int pod) {
     ObjectKey key = key(pod);
     cluster.deletePod(PODS.get(pod));
     cluster.await(() -> cluster.env().aerospike().server(key).filter(Server::isRunning).isEmpty());
+    cluster.await(
+        () -> cluster.env().aerospike().server(key).filter(Server::isRunning).isPresent());
+    mesh()
+        .disturbances()
+        .failConnections(PortState.REFUSED, mesh().time().now() + RESTARTED.toMillis());
     cluster.await(
         () ->
             cluster.env().aerospike().server(key).stream()
                 .filter(Server::hasMigrationsLeft)
                 .flatMap(server -> server.namespaces().stream())
                 .anyMatch(data -> data.objects().all() > RECORDS / 3));
+    mesh().disturbances().failConnections(PortState.REFUSED, /* until= */ 0);
     cluster.crashPod(PODS.get(pod));
   }
 
