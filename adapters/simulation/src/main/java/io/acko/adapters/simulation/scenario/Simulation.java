@@ -249,7 +249,8 @@ public final class Simulation implements OperatorListener {
 
   /**
    * Returns whether the status has yet to report something. The client's first records, the end of
-   * a record eviction and the usage after a migration are reported with a delay.
+   * a record eviction, the usage after a migration and an agent's new witness are reported with a
+   * delay.
    */
   private boolean hasReportDue() {
     ClusterStatus status =
@@ -257,6 +258,9 @@ public final class Simulation implements OperatorListener {
     long records = status.namespaces().values().stream().mapToLong(NamespaceStatus::records).sum();
     return records < NamespaceStatusCalculator.EXACT_RECORDS
         || awaitsFirstDelete(status.operatorState().disruption())
+        || status.namespaces().values().stream()
+            .flatMap(one -> one.deletesAfterCrash().stream())
+            .anyMatch(outlook -> outlook.contains("not yet"))
         || status.problem(Reason.RECORDS_EVICTED).isPresent()
         || status.problems().stream()
             .anyMatch(problem -> problem.message().contains("still freeing space and counting"));

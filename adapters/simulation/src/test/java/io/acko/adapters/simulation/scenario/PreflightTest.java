@@ -12,7 +12,6 @@ import io.acko.adapters.simulation.kubernetes.StoreWriter;
 import io.acko.adapters.simulation.kubernetes.StoredObject;
 import io.acko.adapters.simulation.kubernetes.WriteResponse;
 import io.acko.domain.breaker.BreakerOpenState;
-import io.acko.domain.disruption.ReconcileDelays;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
@@ -69,6 +68,10 @@ class PreflightTest {
 
   @Test
   void firstRestartFollowsTheTestedChangeWithoutAPause() {
+    // The calls of the reconciles in between take about a second, so a pause must be longer.
+    Duration pollInterval = Duration.ofSeconds(3);
+    cluster.env().operator().setPollInterval(pollInterval);
+    cluster.stopOperator().startOperator().advance(Duration.ofMinutes(1));
     List<Instant> applied = new ArrayList<>();
     List<Instant> restarted = new ArrayList<>();
     cluster
@@ -92,7 +95,7 @@ class PreflightTest {
     apply();
 
     assertThat(Duration.between(applied.getFirst(), restarted.getFirst()))
-        .isLessThan(ReconcileDelays.DEFAULT.pollInterval());
+        .isLessThan(pollInterval.dividedBy(2));
   }
 
   @Test
