@@ -6828,6 +6828,11 @@ spec:
               namespaces:
                 additionalProperties:
                   properties:
+                    deletesAfterCrash:
+                      description: "Whether deleted records would stay deleted if\
+                        \ a pod crashed now, and if not, why. Absent without data\
+                        \ files or devices."
+                      type: "string"
                     fullSets:
                       description: "Names of up to ten sets that have reached their\
                         \ quota."
