@@ -7,13 +7,11 @@ import io.acko.domain.observation.NextStart;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ServiceState;
-import io.acko.domain.pod.witness.Doubt;
 import io.acko.domain.state.topology.SurplusRecords;
 import io.acko.domain.status.NamespaceStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,8 +24,10 @@ final class DeleteOutlook {
   private static final String SURVIVE = "would stay deleted";
   private static final String RETURN = "could return, because ";
 
-  /** An agent writes its witness, or refutes a doubt, within about this time. */
+  /** How often the operator asks whether a recent doubt has ended. */
   private static final Duration RECHECK = Duration.ofSeconds(5);
+
+  private static final Duration TIME_FOR_WITNESS = Duration.ofMinutes(1);
 
   private final SafetyContext facts;
   private final ObservedCluster observed;
@@ -48,21 +48,13 @@ final class DeleteOutlook {
     return result;
   }
 
-  /** Returns when to ask the agents again, because no watch event shows the end of their work. */
+  /** Returns when to ask the agents again, because no watch event shows the end of a doubt. */
   Optional<Instant> nextChange() {
-    boolean hasJustSettled =
-        facts
-            .lastStable()
-            .filter(stable -> facts.now().isBefore(stable.since().plus(Doubt.LASTING)))
-            .isPresent();
     boolean isTransient =
         observed.aerospike().agents().values().stream()
             .flatMap(agent -> agent.nextStarts().entrySet().stream())
             .filter(one -> SurplusRecords.allowed(observed).contains(one.getKey()))
-            .map(Map.Entry::getValue)
-            .anyMatch(
-                next ->
-                    next == NextStart.IN_DOUBT || (next == NextStart.NO_WITNESS && hasJustSettled));
+            .anyMatch(one -> one.getValue() == NextStart.IN_DOUBT);
     return isTransient && isStable() ? Optional.of(facts.now().plus(RECHECK)) : Optional.empty();
   }
 
@@ -114,8 +106,20 @@ final class DeleteOutlook {
         .or(
             () ->
                 cause(
-                    pod -> nextStart(pod, namespace).equals(Optional.of(NextStart.NO_WITNESS)),
-                    "the present members are not yet noted on %s"));
+                    pod ->
+                        isWitnessOverdue()
+                            && nextStart(pod, namespace).equals(Optional.of(NextStart.NO_WITNESS)),
+                    "the agent of %s has not been able to note the present members"));
+  }
+
+  /** An agent writes its witness within about a second, which is sooner than a status is read. */
+  private boolean isWitnessOverdue() {
+    return observed
+        .aerospike()
+        .service()
+        .steadySince()
+        .filter(since -> facts.now().isAfter(since.plus(TIME_FOR_WITNESS)))
+        .isPresent();
   }
 
   private String whyNotAllowed(String namespace) {

@@ -249,7 +249,7 @@ public final class Simulation implements OperatorListener {
 
   /**
    * Returns whether the status has yet to report something. The client's first records, the end of
-   * a record eviction, the usage after a migration and an agent's new witness are reported with a
+   * a record eviction, the usage after a migration and the end of a doubt are reported with a
    * delay.
    */
   private boolean hasReportDue() {
