@@ -17,7 +17,9 @@ import java.util.Optional;
 public final class RecordFillWitness {
   private static final String CLUSTER_BEFORE = PersistedKey.CLUSTER_BEFORE_FILL.key();
 
-  /** The start of the server waits, so no further seed is asked after this time. */
+  /**
+   * The start of the server waits, so the search ends after this time unless it has found a member.
+   */
   private static final Duration SEARCH_TIME = Duration.ofSeconds(3);
 
   private final PodPorts ports;
@@ -40,7 +42,7 @@ public final class RecordFillWitness {
     List<WitnessRules.Peer> found = new ArrayList<>();
     for (String host : ports.peers()) {
       boolean isComplete = !found.isEmpty() && found.size() >= found.getFirst().report().size();
-      if (!isComplete && ports.clock().elapsed().compareTo(deadline) < 0) {
+      if (!isComplete && (!found.isEmpty() || ports.clock().elapsed().compareTo(deadline) < 0)) {
         MemberQuery.peer(ports, host)
             .filter(peer -> peer.report().size() > 1)
             .filter(

@@ -3,7 +3,6 @@ package io.acko.domain.pod.witness;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.StringTokenizer;
 
 /** How many records a server has in each partition of one namespace that it holds completely. */
 public final class PartitionCounts {
@@ -22,25 +21,27 @@ public final class PartitionCounts {
     Arrays.fill(records, NOT_HELD);
   }
 
-  /** Returns empty if the response has no row of the namespace, or a row that is malformed. */
+  /**
+   * Returns empty if the response has no row of the namespace, or a row that is malformed. It
+   * copies no cell, because an agent reads 100,000 rows in a comparison, often on a busy machine.
+   */
   public static Optional<PartitionCounts> parse(String namespace, String response) {
-    StringTokenizer rows = new StringTokenizer(response, ";");
-    List<String> header = rows.hasMoreTokens() ? List.of(rows.nextToken().split(":")) : List.of();
-    int partition = header.indexOf("partition");
-    int state = header.indexOf("state");
-    int count = header.indexOf("records");
-    if (partition < 0 || state < 0 || count < 0) {
+    int end = endOfRow(response, 0);
+    List<String> header = List.of(response.substring(0, end).split(":"));
+    Columns columns =
+        new Columns(
+            header.indexOf("partition"), header.indexOf("state"), header.indexOf("records"));
+    if (columns.partition() < 0 || columns.state() < 0 || columns.records() < 0) {
       return Optional.empty();
     }
     String prefix = namespace + ":";
     PartitionCounts counts = new PartitionCounts();
+    int[] cells = new int[header.size() + 1];
     boolean hasRow = false;
-    while (rows.hasMoreTokens()) {
-      String row = rows.nextToken();
-      if (row.startsWith(prefix)) {
-        String[] cells = row.split(":");
-        if (cells.length != header.size()
-            || !counts.add(cells[partition], cells[state], cells[count])) {
+    for (int start = end + 1; start < response.length(); start = end + 1) {
+      end = endOfRow(response, start);
+      if (response.startsWith(prefix, start)) {
+        if (!findCells(response, start, end, cells) || !counts.add(response, cells, columns)) {
           return Optional.empty();
         }
         hasRow = true;
@@ -49,14 +50,40 @@ public final class PartitionCounts {
     return hasRow ? Optional.of(counts) : Optional.empty();
   }
 
-  private boolean add(String partition, String state, String count) {
+  private record Columns(int partition, int state, int records) {}
+
+  private static int endOfRow(String response, int start) {
+    int end = response.indexOf(';', start);
+    return end < 0 ? response.length() : end;
+  }
+
+  /** Fills in where each cell begins, and where one more would. Returns false for a short row. */
+  private static boolean findCells(String response, int start, int end, int[] cells) {
+    cells[0] = start;
+    for (int column = 1; column < cells.length - 1; column++) {
+      cells[column] = response.indexOf(':', cells[column - 1], end) + 1;
+      if (cells[column] == 0) {
+        return false;
+      }
+    }
+    cells[cells.length - 1] = end + 1;
+    return true;
+  }
+
+  private boolean add(String response, int[] cells, Columns columns) {
     try {
-      records[Integer.parseInt(partition)] =
-          state.equals(SYNCHRONIZED) ? Long.parseLong(count) : NOT_HELD;
+      records[Math.toIntExact(number(response, cells, columns.partition()))] =
+          response.startsWith(SYNCHRONIZED, cells[columns.state()])
+              ? number(response, cells, columns.records())
+              : NOT_HELD;
       return true;
-    } catch (NumberFormatException | ArrayIndexOutOfBoundsException _) {
+    } catch (NumberFormatException | ArithmeticException | ArrayIndexOutOfBoundsException _) {
       return false;
     }
+  }
+
+  private static long number(String response, int[] cells, int column) {
+    return Long.parseLong(response, cells[column], cells[column + 1] - 1, /* radix= */ 10);
   }
 
   boolean holds(int partition) {
