@@ -79,7 +79,8 @@ final class SimulatedNetwork implements PodNetwork {
     if (isName && !mesh.resolvesNames()) {
       return new Attempt(PortState.UNRESOLVED, Optional.empty(), isLocal);
     }
-    Optional<PortState> failure = mesh.disturbances().connectionFailure().filter(_ -> !isLocal);
+    Optional<PortState> failure =
+        mesh.disturbances().connectionFailureIn(waited).filter(_ -> !isLocal);
     if (failure.isPresent()) {
       waited = waited.plus(failure.get() == PortState.SILENT ? within : Duration.ZERO);
       return new Attempt(failure.get(), Optional.empty(), false);

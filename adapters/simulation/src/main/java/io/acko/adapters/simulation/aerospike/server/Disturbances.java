@@ -45,9 +45,11 @@ public final class Disturbances {
     mesh.notifyListeners(listener -> listener.disturbed(until));
   }
 
-  /** Returns how an agent's attempt to connect to another pod fails now, if it does. */
-  public Optional<PortState> connectionFailure() {
-    return Optional.of(failure).filter(_ -> mesh.time().now() < failsUntil);
+  /**
+   * Returns how an agent's attempt to connect to another pod fails after this delay, if it does.
+   */
+  public Optional<PortState> connectionFailureIn(Duration delay) {
+    return Optional.of(failure).filter(_ -> mesh.time().now() + delay.toMillis() < failsUntil);
   }
 
   /** Returns how long a request that is sent now waits for the server. */
