@@ -8,7 +8,7 @@ public final class ReconcileTimeouts {
   public static final Duration NODE_REQUEST = Duration.ofSeconds(2);
 
   /** How long the agents have to answer. A policy may block their port, so this wait is short. */
-  static final Duration AGENT_REQUEST = Duration.ofMillis(500);
+  public static final Duration AGENT_REQUEST = Duration.ofMillis(500);
 
   /** The limit for all dry runs of a plan, so that a slow webhook cannot prevent every write. */
   public static final Duration DRY_RUN = Duration.ofSeconds(30);

@@ -235,7 +235,12 @@ public final class PlanCluster {
     return nodes.isEmpty()
         ? cluster
         : withRuntimeConfig(
-            cluster.withNodes(infoReader.read(nodes, ReconcileTimeouts.NODE_REQUEST)));
+            withAgents(cluster).withNodes(infoReader.read(nodes, ReconcileTimeouts.NODE_REQUEST)));
+  }
+
+  private ObservedCluster withAgents(ObservedCluster cluster) {
+    return cluster.withAgents(
+        infoReader.readAgents(planner.agentsToQuery(cluster), ReconcileTimeouts.AGENT_REQUEST));
   }
 
   private ObservedCluster withRuntimeConfig(ObservedCluster cluster) {

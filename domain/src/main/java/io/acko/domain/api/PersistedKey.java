@@ -766,6 +766,12 @@ public enum PersistedKey {
       "a pod",
       Writer.SERVER_CONTAINER,
       "Says whether the pod's notes would let each Aerospike namespace start empty."),
+  DEVICE_WITNESS(
+      Kind.POD_FILE,
+      "/etc/aerospike/device-witness-",
+      "a pod",
+      Writer.SERVER_CONTAINER,
+      "Followed by an Aerospike namespace. Keeps the witness of a raw device while the server starts."),
   LOST_PARTITIONS(
       Kind.POD_FILE,
       "/etc/aerospike/lost-partitions",

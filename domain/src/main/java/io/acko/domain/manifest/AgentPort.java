@@ -17,16 +17,19 @@ public final class AgentPort {
   /** Far from the usual ports of web servers, because a sidecar need not declare its port. */
   private static final int DEFAULT = 13_009;
 
+  /** How far {@link #DEFAULT} is from the default service port. */
+  private static final int DISTANCE = 10_009;
+
+  /** Kubernetes and the kernel assign higher ports of a machine. */
+  private static final int FIRST_NODE_PORT = 30_000;
+
   private AgentPort() {}
 
   /**
-   * Returns the port, which is the same in all racks. Pods on the host network get none, because a
-   * firewall may protect only the known ports, and other programs may use any port.
+   * Returns the port, which is the same in all racks. Clusters that share a machine's network have
+   * different service ports, so there the port keeps its distance from the service port.
    */
-  public static Optional<Integer> of(ClusterSpec spec) {
-    if (spec.pod().hostNetwork()) {
-      return Optional.empty();
-    }
+  public static int of(ClusterSpec spec) {
     Set<Integer> taken = new HashSet<>();
     ServerConfig.ofRacks(spec)
         .forEach(
@@ -34,9 +37,18 @@ public final class AgentPort {
               taken.addAll(AdminPort.takenPorts(spec, config));
               config.adminPort().ifPresent(taken::add);
             });
-    return Stream.iterate(DEFAULT, port -> port + 1)
+    return Stream.iterate(firstChoice(spec), port -> port + 1)
         .filter(port -> !taken.contains(port))
-        .findFirst();
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static int firstChoice(ClusterSpec spec) {
+    if (!spec.pod().hostNetwork()) {
+      return DEFAULT;
+    }
+    int service = ServerConfig.of(spec, spec.racks().getFirst()).servicePort();
+    return service + DISTANCE < FIRST_NODE_PORT ? service + DISTANCE : service - DISTANCE;
   }
 
   /** Returns the agents that may respond. */
@@ -48,10 +60,6 @@ public final class AgentPort {
   }
 
   private static Optional<AerospikeEndpoint> endpoint(ClusterSpec spec, ObservedPod pod) {
-    ObservedPod.Network network = pod.network();
-    return network
-        .podIp()
-        .filter(_ -> !network.podIp().equals(network.hostIp()))
-        .flatMap(ip -> of(spec).map(port -> new AerospikeEndpoint(pod.name(), ip, port)));
+    return pod.network().podIp().map(ip -> new AerospikeEndpoint(pod.name(), ip, of(spec)));
   }
 }

@@ -285,7 +285,10 @@ public record PodTemplate(
       ports.add(containerPort(ObjectNames.ADMIN_PORT, admin.get()));
       variables.add(adminPortVariable(admin.get()));
     }
-    AgentPort.of(spec).ifPresent(agent -> ports.add(containerPort(ObjectNames.AGENT_PORT, agent)));
+    // On the host network, a declared port would keep the pod from machines on which it is taken.
+    if (!spec.pod().hostNetwork()) {
+      ports.add(containerPort(ObjectNames.AGENT_PORT, AgentPort.of(spec)));
+    }
     return withServerImage(
             ObjectNames.SERVER_CONTAINER, AgentRuntime.SERVER_COMMAND.toArray(String[]::new))
         .put("ports", JsonArray.of(ports))
@@ -320,9 +323,12 @@ public record PodTemplate(
   }
 
   private JsonArray withAgentPort(List<JsonObject> variables) {
-    Optional<JsonObject> agent =
-        AgentPort.of(spec).map(port -> env(PodVariables.AGENT_PORT, String.valueOf(port)));
-    return JsonArray.of(Stream.concat(variables.stream(), agent.stream()).toList());
+    List<JsonObject> all = new ArrayList<>(variables);
+    all.add(env(PodVariables.AGENT_PORT, String.valueOf(AgentPort.of(spec))));
+    if (spec.pod().hostNetwork()) {
+      all.add(envFromField(PodVariables.AGENT_ADDRESS, "status.podIP"));
+    }
+    return JsonArray.of(all);
   }
 
   private Optional<Integer> adminPort() {

@@ -6,9 +6,11 @@ import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
 import io.acko.domain.disruption.checks.FailedSafetyCheck;
+import io.acko.domain.disruption.checks.LaterDisruption;
 import io.acko.domain.disruption.checks.SafetyCheck;
 import io.acko.domain.disruption.facts.DataLossOverride.Loss;
 import io.acko.domain.disruption.facts.DisruptionRequest;
+import io.acko.domain.disruption.facts.EffectClassifier;
 import io.acko.domain.disruption.facts.SafetyContext;
 import io.acko.domain.observation.AgentState;
 import io.acko.domain.observation.NextStart;
@@ -34,7 +36,7 @@ class OpenDoubtsTest {
                   .document()
                   .overlaidBy(Doc.of("{lifecycle: {onPlannedRestart: Refill}}"))));
 
-  private List<SafetyCheck> blockers(DisruptionRequest request, String pod, NextStart next) {
+  private SafetyContext context(String pod, NextStart next) {
     AgentState agent =
         new AgentState(
             pod,
@@ -43,12 +45,12 @@ class OpenDoubtsTest {
             new TreeMap<>(),
             new TreeMap<>(Map.of("test", next)),
             new TreeMap<>());
-    SafetyContext context =
-        SafetyContext.of(
-            cluster.observed().withAgents(Map.of(pod, agent)),
-            cluster.operatorState(),
-            cluster.now());
-    return DisruptionCheckResult.of(context, request, ReconcileDelays.DEFAULT)
+    return SafetyContext.of(
+        cluster.observed().withAgents(Map.of(pod, agent)), cluster.operatorState(), cluster.now());
+  }
+
+  private List<SafetyCheck> blockers(DisruptionRequest request, String pod, NextStart next) {
+    return DisruptionCheckResult.of(context(pod, next), request, ReconcileDelays.DEFAULT)
             instanceof DisruptionCheckResult.Denied denied
         ? denied.blockers().stream().map(FailedSafetyCheck::check).toList()
         : List.of();
@@ -62,6 +64,19 @@ class OpenDoubtsTest {
         .doesNotContain(SafetyCheck.NO_RECENT_DOUBT);
     assertThat(blockers(RESTART, TARGET, NextStart.NO_WITNESS))
         .doesNotContain(SafetyCheck.NO_RECENT_DOUBT);
+  }
+
+  @Test
+  void planPredictsTheWaitForALastingDoubtOnly() {
+    assertThat(predicted(NextStart.IN_LASTING_DOUBT)).contains(SafetyCheck.DOUBTED_STORAGE_KEPT);
+    assertThat(predicted(NextStart.IN_DOUBT)).isEmpty();
+  }
+
+  private List<SafetyCheck> predicted(NextStart next) {
+    SafetyContext context = context(TARGET, next);
+    return new LaterDisruption(
+            context.with(EffectClassifier.classify(REMOVAL, context)), Optional.empty())
+        .blockers().stream().map(FailedSafetyCheck::check).toList();
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
 import io.acko.application.pod.state.AgentNotes;
 import io.acko.application.pod.witness.RecordFillWitness;
+import io.acko.application.pod.witness.RetainedWitnesses;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.pod.StoredNamespace;
@@ -46,6 +47,7 @@ public final class DiscardSurplus implements PodTask<List<String>> {
             .configMapEntry(StartupFiles.RESTART_WITNESS)
             .flatMap(entry -> WitnessChoice.offerTo(ports.pod().name(), entry));
     new AgentNotes(ports).forgetLastStart();
+    new RetainedWitnesses(ports).forget();
     PodTask<List<String>> all = PodTask.of(List.of());
     for (StoredNamespace namespace : ports.ownConf().storedNamespaces()) {
       all = all.then(empty -> decide(namespace, offer, empty));

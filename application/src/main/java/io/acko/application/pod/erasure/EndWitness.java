@@ -2,20 +2,17 @@ package io.acko.application.pod.erasure;
 
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
-import io.acko.application.pod.state.AgentNotes;
 import io.acko.application.pod.state.AgentQuery;
 import io.acko.application.pod.witness.MemberQuery;
+import io.acko.application.pod.witness.RetainedWitnesses;
 import io.acko.application.pod.witness.UnwatchedMarks;
 import io.acko.application.pod.witness.WitnessFiles;
 import io.acko.domain.observation.AgentState;
-import io.acko.domain.observation.NextStart;
-import io.acko.domain.pod.StorageKind;
 import io.acko.domain.pod.StoredNamespace;
 import io.acko.domain.pod.erasure.StorageHeader;
 import io.acko.domain.pod.surplus.WitnessChoice;
 import io.acko.domain.pod.witness.ClusterSighting;
 import io.acko.domain.pod.witness.MemberReport;
-import io.acko.domain.pod.witness.NoteChange;
 import io.acko.domain.pod.witness.StoredWitness;
 import java.time.Duration;
 import java.util.List;
@@ -58,7 +55,10 @@ final class EndWitness implements PodTask<Boolean> {
     UnwatchedMarks marks = new UnwatchedMarks(ports);
     boolean isInDoubt =
         files.read(namespace).hasLateDeletes() || namespace.paths().stream().anyMatch(marks::isSet);
-    if (!isInDoubt && unanswered.filter(this::retain).isPresent()) {
+    if (!isInDoubt
+        && unanswered
+            .filter(one -> new RetainedWitnesses(ports).retain(namespace, one))
+            .isPresent()) {
       return new Done<>(true);
     }
     if (isInDoubt) {
@@ -79,16 +79,6 @@ final class EndWitness implements PodTask<Boolean> {
       marks.remove(namespace);
     }
     return new Done<>(true);
-  }
-
-  /** A server clears the witness of a raw device when it starts. */
-  private boolean retain(StoredWitness witness) {
-    if (ports.storage().kind(namespace.firstPath()) == StorageKind.DEVICE
-        || !files.apply(namespace, new NoteChange.First(witness))) {
-      return false;
-    }
-    new AgentNotes(ports).expect(namespace.name(), NextStart.COULD_BE_EMPTY);
-    return true;
   }
 
   private boolean mayStillBeMember() {

@@ -2,12 +2,14 @@ package io.acko.application.pod.start;
 
 import io.acko.application.pod.PodPorts;
 import io.acko.application.pod.PodTask;
+import io.acko.application.pod.witness.RetainedWitnesses;
 import io.acko.application.port.pod.PodNetwork;
 import io.acko.domain.aerospike.info.HostAndPort;
 import io.acko.domain.api.PersistedKey;
 import io.acko.domain.observation.WaitingServers;
 import io.acko.domain.pod.InfoReply;
 import io.acko.domain.pod.PodIdentity;
+import io.acko.domain.pod.PortState;
 import io.acko.domain.pod.start.SilentRounds;
 import io.acko.domain.pod.start.StartOrder;
 import java.time.Duration;
@@ -50,6 +52,9 @@ public final class AwaitResponse implements PodTask<AwaitResponse.Result> {
     HostAndPort server = ports.pod().serverOn(PodIdentity.LOOPBACK);
     Duration limit = WaitingServers.RESPONSE_TIMEOUT;
     try (PodNetwork.Connection connection = ports.network().connect(server, limit)) {
+      if (connection.state() == PortState.OPEN) {
+        new RetainedWitnesses(ports).restore();
+      }
       return switch (connection.state()) {
         case REFUSED, UNRESOLVED -> new Wait<>(WHILE_LOADING);
         // The attempt to connect hangs too, once unaccepted connections fill the server's backlog.

@@ -33,7 +33,9 @@ public final class LaterDisruption {
           SafetyCheck.DATA_PERSISTED,
           SafetyCheck.METADATA_PERSISTED,
           SafetyCheck.ENOUGH_CAPACITY,
-          SafetyCheck.DELETES_KEPT);
+          SafetyCheck.DELETES_KEPT,
+          SafetyCheck.NO_LASTING_DOUBT,
+          SafetyCheck.DOUBTED_STORAGE_KEPT);
 
   private final SafetyContext context;
   private final Optional<ClusterCapacity> capacity;

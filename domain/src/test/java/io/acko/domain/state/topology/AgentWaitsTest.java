@@ -3,18 +3,23 @@ package io.acko.domain.state.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;
+import io.acko.domain.json.JsonObject;
 import io.acko.domain.manifest.AgentPort;
 import io.acko.domain.observation.AgentState;
 import io.acko.domain.observation.AgentWait;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.status.Problem;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The status quotes a pod's agent, and guesses only if there is none. */
 class AgentWaitsTest {
@@ -40,6 +45,16 @@ class AgentWaitsTest {
     assertThat(AgentPort.toQuery(cluster.observed()))
         .extracting(agent -> agent.pod() + ":" + agent.port())
         .containsExactly(POD + ":13009");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3000, 13009", "3100, 13109", "25000, 14991"})
+  void portOnTheHostNetworkFollowsTheServicePort(int service, int agent) {
+    String edit =
+        "{podSpec: {hostNetwork: true}, aerospikeConfig: {network: {service: {port: %d}}}}";
+    JsonObject spec = Clusters.specDocument(3).overlaidBy(Doc.of(edit.formatted(service)));
+
+    assertThat(AgentPort.of(ClusterSpec.read(spec))).isEqualTo(agent);
   }
 
   @Test

@@ -72,7 +72,10 @@ final class Agent {
     }
     List<String> arguments = words.subList(1, words.size());
     if (command.get().reportsState()) {
-      StatePort.open(ports, /* hasServer= */ command.get() == AgentCommand.WATCH);
+      StatePort.open(
+          ports,
+          variables.getOrDefault(PodVariables.AGENT_ADDRESS, "0.0.0.0"),
+          /* hasServer= */ command.get() == AgentCommand.WATCH);
     }
     return switch (command.get()) {
       case WRITE_CONF -> InitContainers.writeConf(ports, variables);

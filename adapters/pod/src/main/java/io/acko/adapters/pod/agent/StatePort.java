@@ -13,27 +13,33 @@ final class StatePort {
   /**
    * Starts to listen, if the pod has a port for it.
    *
+   * @param address an IP address
    * @param hasServer whether this process runs beside a server
    */
-  static void open(PodPorts ports, boolean hasServer) {
+  static void open(PodPorts ports, String address, boolean hasServer) {
     ports
         .pod()
         .agentPort()
         .ifPresent(
-            port -> new Jobs(ports.log()).runOnce("state", () -> serve(ports, port, hasServer)));
+            port ->
+                new Jobs(ports.log())
+                    .runOnce(
+                        "state",
+                        () -> serve(ports, new InetSocketAddress(address, port), hasServer)));
   }
 
-  private static void serve(PodPorts ports, int port, boolean hasServer) {
+  private static void serve(PodPorts ports, InetSocketAddress address, boolean hasServer) {
     AgentNotes notes = new AgentNotes(ports);
-    try (StateListener listener =
-        StateListener.open(new InetSocketAddress(port), () -> notes.state(hasServer))) {
+    try (StateListener listener = StateListener.open(address, () -> notes.state(hasServer))) {
       // At its end, a JVM waits 300 ms for a thread that still listens.
       Runtime.getRuntime().addShutdownHook(new Thread(listener::close));
       listener.serve();
     } catch (IllegalStateException _) {
       // The JVM has begun to end.
     } catch (IOException failure) {
-      ports.log().say(Agent.LOG_PREFIX + "reports no state on port " + port + ": " + failure);
+      ports
+          .log()
+          .say(Agent.LOG_PREFIX + "reports no state on port " + address.getPort() + ": " + failure);
     }
   }
 }
