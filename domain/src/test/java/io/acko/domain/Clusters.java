@@ -66,6 +66,8 @@ public final class Clusters {
         .put("size", size)
         .put("image", "aerospike:ce-8.1.1.1")
         .put("aerospikeConfig", config())
+        // Many tests restart their pods by editing a dynamic setting.
+        .put("enableDynamicConfigUpdate", false)
         .build();
   }
 

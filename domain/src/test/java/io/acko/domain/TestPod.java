@@ -7,6 +7,7 @@ import io.acko.domain.observation.ObservedPod.Readiness;
 import io.acko.domain.observation.ObservedPod.Revision;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.ObservedVolumeInit;
+import io.acko.domain.observation.PodSize;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
@@ -32,6 +33,7 @@ public final class TestPod {
   private Optional<ObservedRefill> refill;
   private Optional<Duration> migrationHold;
   private Optional<Instant> creationTime;
+  private PodSize size;
 
   private TestPod(ObservedPod pod) {
     name = pod.name();
@@ -48,6 +50,7 @@ public final class TestPod {
     refill = pod.refill();
     migrationHold = pod.migrationHold();
     creationTime = pod.creationTime();
+    size = pod.size();
   }
 
   /** Starts with a copy of a pod. */
@@ -90,7 +93,8 @@ public final class TestPod {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            Map.of()));
+            Map.of(),
+            PodSize.UNKNOWN));
   }
 
   public TestPod uid(Uid value) {
@@ -226,6 +230,11 @@ public final class TestPod {
     return this;
   }
 
+  public TestPod size(PodSize value) {
+    size = value;
+    return this;
+  }
+
   public ObservedPod build() {
     return new ObservedPod(
         name,
@@ -242,6 +251,7 @@ public final class TestPod {
         refill,
         migrationHold,
         creationTime,
-        Map.of());
+        Map.of(),
+        size);
   }
 }

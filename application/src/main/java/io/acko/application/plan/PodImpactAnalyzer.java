@@ -6,6 +6,7 @@ import io.acko.domain.disruption.facts.NewPods;
 import io.acko.domain.disruption.facts.RefillRequest;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.policy.resize.InPlaceChange;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectRef;
 import io.acko.domain.spec.Rack;
@@ -33,6 +34,7 @@ import java.util.stream.Stream;
  *     does not count as a spec change
  * @param after the rendered desired spec
  * @param operation the on-demand operation in the desired spec
+ * @param inPlace the pods for which at most CPU and memory change, by name
  */
 public record PodImpactAnalyzer(
     ObservedCluster observed,
@@ -40,7 +42,8 @@ public record PodImpactAnalyzer(
     RenderedManifests before,
     RenderedManifests after,
     List<ConfigChangeImpact> configuration,
-    Optional<OperationState> operation) {
+    Optional<OperationState> operation,
+    Map<String, InPlaceChange> inPlace) {
 
   /**
    * Returns the impact on every desired pod, followed by the pods that are removed. A pod that
@@ -120,8 +123,12 @@ public record PodImpactAnalyzer(
   }
 
   private PodImpact of(ObservedPod pod, Rack rack) {
-    List<String> why =
-        new ArrayList<>(template(pod, observed.names().statefulSet(rack.id())).stream().toList());
+    Optional<InPlaceChange> resize = Optional.ofNullable(inPlace.get(pod.name()));
+    List<String> why = new ArrayList<>();
+    resize
+        .map(one -> one.obstacle().map("its resources change, and "::concat))
+        .orElseGet(() -> template(pod, observed.names().statefulSet(rack.id())))
+        .ifPresent(why::add);
     operation
         .filter(run -> run.isPending(pod.name(), pod.uid()))
         .ifPresent(run -> why.add("operation " + run.id() + " requests a restart"));
@@ -129,10 +136,22 @@ public record PodImpactAnalyzer(
     Optional<ConfigChangeImpact> config =
         configuration.stream().filter(one -> one.pods().contains(pod.name())).findFirst();
     config.ifPresent(one -> why.add(reason(one)));
+    Optional<String> amounts =
+        resize
+            .filter(one -> one.avoidsRestart() && !one.sizes().isEmpty())
+            .map(InPlaceChange::describe);
     PodImpact.Action action =
         restart
             ? PodImpact.Action.RESTART
-            : config.map(PodImpactAnalyzer::action).orElse(PodImpact.Action.UNCHANGED);
+            : config
+                .map(PodImpactAnalyzer::action)
+                .orElse(
+                    amounts.isPresent()
+                        ? PodImpact.Action.RECONFIGURE
+                        : PodImpact.Action.UNCHANGED);
+    String condition =
+        action == PodImpact.Action.RESTART ? "" : " while it runs, if its machine has room";
+    amounts.ifPresent(text -> why.add("it gets " + text + condition));
     if (action == PodImpact.Action.RESTART
         && RefillRequest.isRequestedFor(desired, operation, pod)
         && !NamespaceStorage.refilled(desired, rack, observed.names()).isEmpty()) {
@@ -187,7 +206,7 @@ public record PodImpactAnalyzer(
       return "a changed parameter cannot be read back from a running node";
     }
     return "its configuration could be applied dynamically, but "
-        + (desired.enableDynamicConfigUpdate()
+        + (desired.updatesDynamically(observed.names().defaults())
             ? "the previous change has not completed"
             : "spec.enableDynamicConfigUpdate is not true");
   }

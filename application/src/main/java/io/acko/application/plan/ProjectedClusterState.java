@@ -5,6 +5,7 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.PodSize;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.MetadataPatch;
@@ -54,6 +55,7 @@ public final class ProjectedClusterState {
         case WriteStep.Annotate note when note.isFence() -> {}
         case WriteStep.Scale _,
             WriteStep.RestartPod _,
+            WriteStep.ResizePod _,
             WriteStep.RecordSettings _,
             WriteStep.MergeMetadata _,
             WriteStep.Annotate _,
@@ -121,7 +123,8 @@ public final class ProjectedClusterState {
         /* refill= */ Optional.empty(),
         /* migrationHold= */ Optional.empty(),
         /* creationTime= */ Optional.empty(),
-        /* labels= */ Map.of());
+        /* labels= */ Map.of(),
+        PodSize.UNKNOWN);
   }
 
   private static ObservedCluster without(ObservedCluster cluster, ObjectRef target) {

@@ -46,10 +46,12 @@ public final class ResumeImpact {
       return Optional.empty();
     }
     ConfigChangeSet change = before.changeTo(after, observed.names(), desired);
-    boolean isDynamic = desired.enableDynamicConfigUpdate() && ConfigUpdate.isDynamic(change);
-    return Optional.of(
-        new ConfigChangeImpact(
-            rack.id(), staying, Optional.of(new ConfigUpdate(change, isDynamic))));
+    ConfigUpdate update =
+        ConfigUpdate.of(
+            desired.updatesDynamically(observed.names().defaults()),
+            change,
+            before.differsOnlyInMinimumFrom(after));
+    return Optional.of(new ConfigChangeImpact(rack.id(), staying, Optional.of(update)));
   }
 
   /** Returns what happens to the pods in the resume, followed by what happens afterwards. */

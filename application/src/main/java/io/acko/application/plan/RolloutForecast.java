@@ -2,6 +2,7 @@ package io.acko.application.plan;
 
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.Limit;
+import io.acko.domain.capacity.MovedData;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.failure.Reading;
 import io.acko.domain.status.Problem;
@@ -21,12 +22,14 @@ import java.util.stream.Stream;
  * @param risks the record evictions and rejected writes that the steps would cause
  * @param holds the restarts during which the other nodes hold (pause) migrations for lack of room,
  *     in order
+ * @param moved what all steps migrate; empty if the usage is unknown
  */
 public record RolloutForecast(
     Reading<List<Assessment>> steps,
     List<Problem> waits,
     List<ChangeRisk> risks,
-    List<PlannedHold> holds) {
+    List<PlannedHold> holds,
+    Optional<MovedData> moved) {
   public RolloutForecast {
     waits = List.copyOf(waits);
     risks = List.copyOf(risks);

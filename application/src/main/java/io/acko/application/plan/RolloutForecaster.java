@@ -2,6 +2,7 @@ package io.acko.application.plan;
 
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.ClusterCapacity;
+import io.acko.domain.capacity.MovedData;
 import io.acko.domain.capacity.TighterLimits;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.checks.LaterDisruption;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -56,7 +58,11 @@ public final class RolloutForecaster {
    */
   public static RolloutForecast withoutSteps(ReconcileDecision next) {
     return new RolloutForecast(
-        new Reading.Known<>(List.of()), waits(next).toList(), List.of(), List.of());
+        new Reading.Known<>(List.of()),
+        waits(next).toList(),
+        List.of(),
+        List.of(),
+        Optional.of(MovedData.NONE));
   }
 
   /**
@@ -92,7 +98,8 @@ public final class RolloutForecaster {
         dependsOnUsage() ? usage.map(_ -> walk.steps()) : new Reading.Known<>(List.of()),
         firstOfEach(waits, Problem::reason),
         firstOfEach(risks, risk -> List.of(risk.type(), risk.where())),
-        walk.holds());
+        walk.holds(),
+        dependsOnUsage() ? usage.known().map(_ -> walk.moved()) : Optional.of(MovedData.NONE));
   }
 
   /**

@@ -3,6 +3,7 @@ package io.acko.application.plan;
 import io.acko.domain.capacity.Assessment;
 import io.acko.domain.capacity.ClusterCapacity;
 import io.acko.domain.capacity.Limit;
+import io.acko.domain.capacity.MovedData;
 import io.acko.domain.capacity.NodeCapacity;
 import io.acko.domain.capacity.Usage;
 import io.acko.domain.disruption.checks.CanaryRollout;
@@ -29,6 +30,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Simulates a spec change step by step for {@code acko plan}, in the order in which the operator
@@ -44,6 +46,7 @@ final class RolloutWalk {
   private final List<ChangeRisk> risks = new ArrayList<>();
   private final List<PlannedHold> holds = new ArrayList<>();
   private Optional<ClusterCapacity> capacity;
+  private MovedData moved = MovedData.NONE;
 
   /**
    * Creates the simulation. If the capacity is unknown, the checks that depend on it are skipped.
@@ -75,6 +78,10 @@ final class RolloutWalk {
     return List.copyOf(steps);
   }
 
+  MovedData moved() {
+    return moved;
+  }
+
   List<Problem> waits() {
     return List.copyOf(waits);
   }
@@ -88,7 +95,8 @@ final class RolloutWalk {
   }
 
   private void changeRunningNodes(List<ConfigChangeImpact> configuration) {
-    capacity = capacity.map(this::setFactors).map(this::scaleUp);
+    advance(this::setFactors);
+    advance(this::scaleUp);
     for (ConfigChangeImpact impact : configuration) {
       capacity =
           capacity.map(
@@ -178,6 +186,7 @@ final class RolloutWalk {
                   + pod
                   + ": spec.lifecycle.canary pauses the rollout after its first pod; acko status then shows the command that approves it"));
     }
+    capacity.ifPresent(cluster -> moved = moved.plus(MovedData.ofRestart(cluster, pod)));
     disrupt(
         "Restart of " + pod,
         context.isServing(pod)
@@ -187,10 +196,22 @@ final class RolloutWalk {
 
   private void remove(String pod) {
     RackStatefulSet set = statefulSet(pod);
+    Optional<ClusterCapacity> before = capacity;
     disrupt(
         "Removal of " + pod,
         DisruptionRequest.scaleDown(set.name(), set.pods().indexOf(pod) + 1, pod));
-    capacity = capacity.map(this::scaleUp);
+    before.ifPresent(one -> moved = moved.plus(MovedData.between(one, capacity.orElseThrow())));
+    advance(this::scaleUp);
+  }
+
+  /** Takes a step that gives the cluster other nodes or replication factors. */
+  private void advance(UnaryOperator<ClusterCapacity> step) {
+    capacity.ifPresent(
+        before -> {
+          ClusterCapacity after = step.apply(before);
+          moved = moved.plus(MovedData.between(before, after));
+          capacity = Optional.of(after);
+        });
   }
 
   /**

@@ -356,11 +356,16 @@ public final class ReconcileRun {
       Failure rejection = rejected.get(step);
       outcomes.add(
           rejection == null
-              ? withAdvice(step, requests.runStep(resource(decision), step))
+              ? withAdvice(step, run(resource(decision), step))
               : step.effectiveOutcome(new StepOutcome.Failed(rejection)));
       next = decision.plan().next(outcomes);
     }
     return new Progress.Continued<>(new Execution(decision, outcomes));
+  }
+
+  private StepOutcome run(ClusterResource resource, WriteStep step) {
+    StepOutcome outcome = requests.runStep(resource, step);
+    return step.fallback(outcome).map(other -> requests.runStep(resource, other)).orElse(outcome);
   }
 
   private static StepOutcome withAdvice(WriteStep step, StepOutcome outcome) {

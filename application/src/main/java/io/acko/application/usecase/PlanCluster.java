@@ -32,6 +32,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.plan.ReconcileDecision;
 import io.acko.domain.plan.ReconcileMode;
 import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.policy.resize.InPlaceChange;
 import io.acko.domain.reconcile.ReconcilePlanner;
 import io.acko.domain.spec.ClusterKey;
 import io.acko.domain.spec.ClusterSpec;
@@ -39,7 +40,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Use case: previews the effect of a spec on a cluster, without changing anything. */
@@ -116,7 +119,8 @@ public final class PlanCluster {
             /* before= */ after,
             after,
             /* configuration= */ List.of(),
-            /* operation= */ Optional.empty());
+            /* operation= */ Optional.empty(),
+            /* inPlace= */ Map.of());
     return new ChangePreview(
         key,
         /* observed= */ Optional.empty(),
@@ -158,7 +162,8 @@ public final class PlanCluster {
                     RenderedManifests.of(planner, stored, now),
                     after,
                     configuration,
-                    next.stateAlways().operation())
+                    next.stateAlways().operation(),
+                    inPlace(withNodeInfo, now))
                 .all();
     Optional<ReconcileDecision> then = then(withNodeInfo, next, now);
     Optional<Failure> rejection =
@@ -189,6 +194,12 @@ public final class PlanCluster {
         pods,
         risks,
         forecast);
+  }
+
+  private static Map<String, InPlaceChange> inPlace(ObservedCluster edited, Instant now) {
+    return edited.pods().stream()
+        .flatMap(pod -> InPlaceChange.of(edited, pod, now).stream())
+        .collect(Collectors.toMap(change -> change.pod().name(), change -> change));
   }
 
   /**

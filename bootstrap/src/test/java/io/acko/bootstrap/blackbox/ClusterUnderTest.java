@@ -74,6 +74,8 @@ final class ClusterUnderTest implements AutoCloseable {
     cluster.getMetadata().setName(NAME);
     mergeSpec(cluster, SMALL);
     mergeSpec(cluster, READ_ONLY_ROOT);
+    // Many tests restart their pods by editing a dynamic setting.
+    mergeSpec(cluster, "enableDynamicConfigUpdate: false");
     Optional.ofNullable(System.getProperty("e2e.server-image"))
         .ifPresent(image -> mergeSpec(cluster, "image: " + image));
     if (cluster.<String>get("spec", "image").matches(BEFORE_CGROUP_TRACKING)) {

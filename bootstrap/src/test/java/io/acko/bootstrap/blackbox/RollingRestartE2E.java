@@ -24,6 +24,28 @@ class RollingRestartE2E {
   }
 
   @Test
+  void moreMemoryAndADynamicSettingRestartNothing(ClusterUnderTest cluster) {
+    cluster.start("{size: 3, enableDynamicConfigUpdate: null}");
+
+    cluster.patch(
+        """
+        aerospikeConfig: {service: {proto-fd-max: 16000}}
+        podSpec: {aerospikeContainer: {resources: {limits: {memory: 3Gi}, requests: {cpu: 150m}}}}
+        """);
+    cluster.awaitCompleted();
+
+    assertThat(cluster.history().deleted()).isEmpty();
+    assertThat(cluster.databasePods().list().getItems())
+        .map(pod -> pod.getStatus().getContainerStatuses().getFirst())
+        .allMatch(server -> server.getRestartCount() == 0)
+        .allMatch(
+            server -> server.getResources().getLimits().get("memory").toString().equals("3Gi"));
+    assertThat(cluster.info("get-config:context=service"))
+        .allMatch(one -> one.contains("proto-fd-max=16000;"));
+    cluster.assertNoRecordLost();
+  }
+
+  @Test
   void singleNodeOnPvcRestartsWithoutConsentAndKeepsRecords(ClusterUnderTest cluster) {
     cluster.start(
         """

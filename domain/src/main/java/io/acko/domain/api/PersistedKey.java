@@ -319,6 +319,20 @@ public enum PersistedKey {
       Writer.OPERATOR,
       "The hash of the pod template. It shows whether a pod that was reconfigured without a"
           + " restart has the current template. It never causes a restart."),
+  FIXED_HASH(
+      Kind.ANNOTATION,
+      "acko.io/fixed-hash",
+      "a pod",
+      Writer.OPERATOR,
+      "The hash of the pod template without CPU and memory. It shows whether a pod can take an edit"
+          + " while it runs. It never causes a restart."),
+  RESIZE(
+      Kind.ANNOTATION,
+      "acko.io/resize",
+      "a pod",
+      Writer.OPERATOR,
+      "Describes a resize that the kubelet has not yet confirmed, and quotes a refusal by the API"
+          + " server."),
   TEMPLATE_SNAPSHOT(
       Kind.ANNOTATION,
       "acko.io/template-snapshot",
@@ -642,6 +656,13 @@ public enum PersistedKey {
       Writer.OPERATOR,
       "The value of the annotation acko.io/migration-hold, for a pod that does not have the"
           + " annotation yet."),
+  MIGRATION_SPEED_ENTRY(
+      Kind.CONFIG_MAP_KEY,
+      "migration-speed",
+      "a rack's ConfigMap",
+      Writer.OPERATOR,
+      "Fast or Unchanged, as in spec.lifecycle.migrationSpeed. It is also Unchanged if"
+          + " aerospikeConfig sets a speed."),
   VOLUME_INITIALIZED(
       Kind.POD_FILE,
       ".acko-initialized",

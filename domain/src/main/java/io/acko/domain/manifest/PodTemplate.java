@@ -67,10 +67,12 @@ public record PodTemplate(
                     own.map("annotations")
                         .without(ObjectNames.CONFIG_HASH)
                         .without(ObjectNames.POD_SPEC_HASH))));
-    return template.with(
-        "metadata",
-        metadata.with(
-            "annotations", annotations.with(ObjectNames.TEMPLATE_HASH, JsonValue.of(digest))));
+    JsonObject hashes =
+        JsonObject.of(ObjectNames.TEMPLATE_HASH, digest)
+            .with(
+                ObjectNames.FIXED_HASH,
+                JsonValue.of(PodShape.of(spec, own, template.map("spec")).fixedHash()));
+    return template.with("metadata", metadata.with("annotations", annotations.overlaidBy(hashes)));
   }
 
   JsonObject metadata(CustomMetadata user) {

@@ -81,6 +81,7 @@ public final class PreflightPodManifest {
           ObjectNames.CONFIG_HASH,
           ObjectNames.POD_SPEC_HASH,
           ObjectNames.TEMPLATE_HASH,
+          ObjectNames.FIXED_HASH,
           ObjectNames.BLOCKED_NODES,
           // The metrics of a lone, empty server would raise alerts.
           "prometheus.io/scrape");

@@ -33,6 +33,7 @@ public final class StoredTemplate {
     for (String name : ANNOTATIONS_OF_CONTAINERS) {
       annotations = withFieldOf(stored.map("metadata").map("annotations"), annotations, name);
     }
+    // The result has no fixed hash, because the stored one does not cover a new placement.
     return JsonObject.of("spec", withPlacementOf(desired.podSpec(), stored.map("spec")))
         .with("metadata", metadata.with("annotations", annotations));
   }

@@ -42,7 +42,8 @@ public record ObservedPod(
     Optional<ObservedRefill> refill,
     Optional<Duration> migrationHold,
     Optional<Instant> creationTime,
-    Map<String, String> labels) {
+    Map<String, String> labels,
+    PodSize size) {
 
   public ObservedPod {
     labels = Map.copyOf(labels);
@@ -374,7 +375,8 @@ public record ObservedPod(
         refill,
         migrationHold,
         creationTime,
-        labels);
+        labels,
+        size);
   }
 
   /** Returns whether the server is ready but the readiness gate is not yet satisfied. */

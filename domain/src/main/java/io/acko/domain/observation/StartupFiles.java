@@ -121,6 +121,9 @@ public final class StartupFiles {
    */
   public static final String MIGRATION_HOLD = PersistedKey.MIGRATION_HOLD_ENTRY.key();
 
+  /** {@code spec.lifecycle.migrationSpeed}, unless it is the default. */
+  public static final String MIGRATION_SPEED = PersistedKey.MIGRATION_SPEED_ENTRY.key();
+
   /** The value of {@link #MIGRATION_HOLD} for a hold without a deadline. */
   public static final String UNLIMITED_HOLD = "unlimited";
 

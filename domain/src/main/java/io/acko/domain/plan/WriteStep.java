@@ -1,15 +1,18 @@
 package io.acko.domain.plan;
 
 import io.acko.domain.aerospike.info.AdminCommand;
-import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.api.Provisional;
+import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.ImmutableSortedMap;
+import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ContainerSize;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.ResizeNote;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ObjectRef;
@@ -20,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** A write to the API server or a command to Aerospike nodes, as part of a plan. */
@@ -66,6 +70,11 @@ public sealed interface WriteStep {
             && outcome.retryAfter().isEmpty()
         ? new StepOutcome.Deferred(target() + ": " + failure.message(), Duration.ofMinutes(1))
         : outcome;
+  }
+
+  /** Returns the step to run at once after this outcome. Its outcome then stands for both. */
+  default Optional<WriteStep> fallback(StepOutcome outcome) {
+    return Optional.empty();
   }
 
   /** A write to the API server. */
@@ -191,6 +200,59 @@ public sealed interface WriteStep {
     }
   }
 
+  /**
+   * Asks for other amounts of CPU and memory through the pod's subresource {@code resize}.
+   *
+   * @param sizes the amounts to set, by container
+   * @param note the pod's annotation for this resize
+   */
+  record ResizePod(
+      String pod, Map<String, ContainerSize> sizes, ResizeNote note, WritePrecondition precondition)
+      implements ApiWrite {
+    /** The failures that say nothing about whether the pod can be resized. */
+    private static final Set<FailureReason> INCONCLUSIVE =
+        Set.of(
+            FailureReason.UNAUTHORIZED,
+            FailureReason.THROTTLED,
+            FailureReason.WEBHOOK_UNAVAILABLE,
+            FailureReason.API_SERVER_ERROR,
+            FailureReason.TIMEOUT,
+            FailureReason.UNREACHABLE,
+            FailureReason.UNEXPECTED);
+
+    public ResizePod {
+      sizes = ImmutableSortedMap.copyOf(new TreeMap<>(sizes));
+    }
+
+    @Override
+    public ObjectRef target() {
+      return new ObjectRef(ObjectKind.POD, pod);
+    }
+
+    /** Returns the strategic merge patch of the pod's spec. */
+    public JsonObject spec() {
+      return JsonObject.of(
+          "containers",
+          JsonArray.of(
+              sizes.entrySet().stream()
+                  .map(
+                      one ->
+                          JsonObject.of("name", one.getKey())
+                              .with("resources", one.getValue().resources()))
+                  .toList()));
+    }
+
+    /** A refusal is no failure, because a restart applies the change instead. */
+    @Override
+    public Optional<WriteStep> fallback(StepOutcome outcome) {
+      return outcome
+          .countedFailure()
+          .filter(failure -> !INCONCLUSIVE.contains(failure.reason()))
+          .map(failure -> note.refused(failure.message()).text())
+          .map(text -> new Annotate(target(), ResizeNote.ANNOTATION, text, precondition));
+    }
+  }
+
   /** How a pod is removed. */
   enum RemovalMethod {
     /** Uses the eviction API, which respects a PDB that the user manages. */
@@ -307,19 +369,15 @@ public sealed interface WriteStep {
     }
 
     /**
-     * Three kinds of command may fail without harm. If speeding up migrations fails, they still
-     * finish at the usual speed. If setting {@code min-cluster-size} fails, the next reconcile
-     * reads the old value, and a disruption that needs the new value waits. A truncation is sent
-     * again until it is in effect.
+     * Some commands may fail without harm. If setting {@code min-cluster-size} fails, the next
+     * reconcile reads the old value, and a disruption that needs the new value waits. A truncation
+     * is sent again until it is in effect.
      */
     @Override
     public boolean isBestEffort() {
       return commands.stream().anyMatch(AdminCommand.CorrectMinClusterSize.class::isInstance)
           || commands.stream().anyMatch(AdminCommand.Truncate.class::isInstance)
-          || commands.stream().anyMatch(AdminCommand.DiscardNamespace.class::isInstance)
-          || MigrationRequest.ALL.stream()
-              .anyMatch(
-                  request -> request.raisesSpeed() && commands.equals(List.of(request.command())));
+          || commands.stream().anyMatch(AdminCommand.DiscardNamespace.class::isInstance);
     }
 
     @Override

@@ -34,6 +34,7 @@ import io.acko.domain.policy.resources.VolumeCapacityPolicy;
 import io.acko.domain.policy.rollout.LostPodPolicy;
 import io.acko.domain.policy.rollout.NodeBlockListPolicy;
 import io.acko.domain.policy.rollout.OnDemandRestartPolicy;
+import io.acko.domain.policy.rollout.ResizePolicy;
 import io.acko.domain.policy.rollout.RollingRestartPolicy;
 import io.acko.domain.policy.rollout.ScaleDownPolicy;
 import io.acko.domain.policy.rollout.ScaleDownVerificationPolicy;
@@ -122,11 +123,10 @@ final class ReconcilePipeline {
       case ACTIVE -> {
         validate(plan);
         protect(plan);
-        // Later policies wait for migrations. Their waits must not block this policy, which speeds
-        // up those migrations.
+        // A dynamic change of the migration settings waits for this policy.
         plan.addProtective(new MigrationSpeedPolicy());
         plan.addProtective(TRUNCATIONS);
-        // Those migrations may also be unable to end without this policy.
+        // Later policies wait for migrations, which may be unable to end without this policy.
         plan.addProtective(new RemovedNamespacePolicy());
         // This runs before every policy that can wait for the lost pod.
         replaceLostPod(plan);
@@ -269,6 +269,8 @@ final class ReconcilePipeline {
     // This runs after the StatefulSets are written, so that other edits are still applied while the
     // server rejects its configuration.
     plan.add(new ServerRejectionPolicy());
+    // This precedes every wait for the servers, because more memory can be what they need.
+    plan.add(new ResizePolicy(), ALL_WRITES);
     plan.add(new ScaleDownVerificationPolicy(), ALL_WRITES);
     // This runs before restarts, because a dynamic change can make a restart unnecessary.
     plan.add(new DynamicConfigPolicy(), ALL_WRITES);

@@ -8,8 +8,8 @@ import io.acko.domain.api.PersistedKey;
  *
  * @param clusterName the Aerospike {@code cluster-name} to use if the spec does not set that
  *     parameter (ADR 0072)
- * @param version 0 for the defaults of the Go operator, 1 for those of release 0.1.0, and 2 for
- *     those of 0.2.0. Each version includes the defaults of the earlier ones
+ * @param version 0 for the defaults of the Go operator, 1 for those of release 0.1.0, 2 for those
+ *     of 0.2.0, and 3 for those of 0.3.0. Each version includes the defaults of the earlier ones
  * @param singleMachine whether Kubernetes consisted of one node that was also its control plane, as
  *     on a laptop, when the cluster was created. It stays true when Kubernetes gains nodes
  * @param clocksAgreed whether the servers of a cluster from the Go operator have reported clocks
@@ -26,7 +26,10 @@ public record ClusterDefaults(
   /** The defaults that make a manifest without safety settings safe. */
   private static final int SECOND = 2;
 
-  private static final int LATEST = SECOND;
+  /** The defaults with which most changes restart nothing. */
+  private static final int THIRD = 3;
+
+  private static final int LATEST = THIRD;
 
   /** Creates the defaults of a cluster that was not created on a single machine. */
   public ClusterDefaults(String clusterName, int version) {
@@ -89,6 +92,11 @@ public record ClusterDefaults(
    */
   public boolean separatesPods() {
     return version >= SECOND;
+  }
+
+  /** Returns whether {@code enableDynamicConfigUpdate} can be on by default. */
+  public boolean updatesDynamically() {
+    return version >= THIRD;
   }
 
   /** Returns whether a data file that is on no volume is an error instead of a warning. */

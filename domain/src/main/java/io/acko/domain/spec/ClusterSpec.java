@@ -21,6 +21,7 @@ import java.util.TreeSet;
  * @param size the number of pods over all racks; 0 if the size is not set, for example before the
  *     template is merged
  * @param aerospikeConfig the server configuration, which is free-form
+ * @param enableDynamicConfigUpdate as written; see {@link #updatesDynamically}
  * @param rollingUpdateBatchSize the top-level field; see {@link #restartBatch()}
  * @param maxUnavailable a number or a percentage, passed through to the PDB
  * @param blockedNodes {@code k8sNodeBlockList}: Kubernetes nodes that must not run a pod
@@ -36,7 +37,7 @@ public record ClusterSpec(
     int size,
     String image,
     Optional<JsonObject> aerospikeConfig,
-    boolean enableDynamicConfigUpdate,
+    Optional<Boolean> enableDynamicConfigUpdate,
     RackConfig rackConfig,
     Storage storage,
     PodSettings pod,
@@ -74,7 +75,7 @@ public record ClusterSpec(
         spec.integer("size").orElse(0),
         spec.text("image").orElse(""),
         spec.optionalMap("aerospikeConfig"),
-        spec.isTrue("enableDynamicConfigUpdate"),
+        spec.get("enableDynamicConfigUpdate").map(_ -> spec.isTrue("enableDynamicConfigUpdate")),
         RackConfig.read(spec.map("rackConfig")),
         Storage.read(spec.map("storage")),
         PodSettings.read(spec.map("podSpec")),
@@ -110,6 +111,15 @@ public record ClusterSpec(
         ? Optional.empty()
         : Optional.of(
             windows.maps().stream().flatMap(one -> MaintenanceWindow.read(one).stream()).toList());
+  }
+
+  /**
+   * Returns whether dynamic settings go to the running servers. They reach all servers at once, so
+   * that is not the default if a canary or maintenance windows are meant to pace each change.
+   */
+  public boolean updatesDynamically(ClusterDefaults defaults) {
+    return enableDynamicConfigUpdate.orElse(
+        defaults.updatesDynamically() && !lifecycle.hasCanary() && maintenanceWindows.isEmpty());
   }
 
   /** The racks; never empty, because a cluster without racks has the implicit rack 0. */

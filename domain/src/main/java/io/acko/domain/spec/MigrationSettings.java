@@ -7,11 +7,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * How the operator may change the servers' migration settings during planned changes.
+ * How the servers' migration settings may be changed for a while.
  *
- * <p>The operator can speed migrations up, or hold them. A hold is a pause of migrations while a
- * pod is away. It is used when the other Aerospike nodes have no room for a copy of that pod's
- * records.
+ * <p>The pods can speed migrations up, or hold them. A hold is a pause of migrations while a pod is
+ * away. It is used when the other Aerospike nodes have no room for a copy of that pod's records.
  *
  * @param maxHold the longest time that a hold may last; zero forbids holds, and empty means no
  *     deadline
@@ -25,13 +24,10 @@ public record MigrationSettings(Speed speed, Optional<Duration> maxHold) {
 
   /** {@code spec.lifecycle.migrationSpeed}. */
   public enum Speed implements ApiEnum {
-    /**
-     * Speeds up migrations if the data is in memory, or if there is too little data to overload a
-     * disk.
-     */
+    /** Speeds up migrations as far as the disks and the latency of clients allow. */
     AUTO,
     /**
-     * Speeds up migrations for every kind of storage, at the cost of a higher latency for clients.
+     * Speeds up migrations as far as the disks allow, at the cost of a higher latency for clients.
      */
     FAST,
     /** Keeps the migration speed that the servers are configured with. */

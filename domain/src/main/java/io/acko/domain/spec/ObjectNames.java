@@ -99,6 +99,9 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
    */
   public static final String TEMPLATE_HASH = PersistedKey.TEMPLATE_HASH.key();
 
+  /** The annotation with the hash of everything in a pod that only a restart can change. */
+  public static final String FIXED_HASH = PersistedKey.FIXED_HASH.key();
+
   /** StatefulSet annotation: the spec with which the cluster has stopped for hibernation. */
   public static final String HIBERNATED_SPEC = PersistedKey.HIBERNATED_SPEC.key();
 

@@ -54,6 +54,8 @@ public enum Category {
    * category is reported.
    */
   PLANNED(INFO, ConditionType.RECONCILING),
+  /** Explains why a change takes a longer way than usual. */
+  CHANGE_NOTE(INFO, ConditionType.RECONCILING),
   SPEC_WARNING(INFO, ConditionType.SPEC_WARNINGS),
   ACCESS_CONTROL(INFO, ConditionType.ACL_SYNCED),
   /** Some pods have an older pod template, but need no restart. */

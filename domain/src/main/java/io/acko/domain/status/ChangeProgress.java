@@ -7,26 +7,27 @@ import java.util.Optional;
 /**
  * The progress of a restart, a scaling or a migration. It is only reported; no decision uses it.
  *
- * @param summary a text such as {@code restarting pod 2 of 3, migrating 1840 partitions, about 45s
- *     left}
+ * @param summary a text such as {@code restarting pod 2 of 3, migrating 1840 partitions, 40% done,
+ *     about 45s left}
  * @param completedPods the pods that were restarted, added or removed, and whose migrations have
  *     finished
  * @param currentPod the position of the pod in progress, starting at 1; in a batch, the highest
  *     position. It equals {@code completedPods} while a canary awaits approval
  * @param totalPods zero if partitions migrate although no pod is changed, as after a crash
+ * @param percentDone a pod in progress counts in part, by the partitions that have migrated
  * @param remainingPartitions empty unless every Aerospike node responded
  * @param timeLeft the rounded estimate of the remaining time; empty if the observations do not
  *     allow an estimate
  * @param podStartTime when the work on the current pod began; empty if the work was interrupted
  * @param podDuration how long the previous pod took
- * @param migrationStart the first count of remaining partitions that was taken after all pods had
- *     joined
+ * @param migrationStart the first count of remaining partitions in the present migration
  */
 public record ChangeProgress(
     String summary,
     int completedPods,
     int currentPod,
     int totalPods,
+    int percentDone,
     Optional<Long> remainingPartitions,
     Optional<Duration> timeLeft,
     Optional<Instant> podStartTime,
@@ -57,17 +58,6 @@ public record ChangeProgress(
         ? Duration.ofSeconds(
             Math.max(1, Math.ceilDiv(estimate.toSeconds(), SECONDS_STEP)) * SECONDS_STEP)
         : Duration.ofMinutes(Math.ceilDiv(estimate.toSeconds(), Duration.ofMinutes(1).toSeconds()));
-  }
-
-  /**
-   * Returns the finished share, from 0 to 1. A pod in progress counts in part, according to the
-   * share of partitions that have migrated.
-   */
-  public double fraction() {
-    double migrated =
-        migrationStart.flatMap(start -> remainingPartitions.map(start::migratedShare)).orElse(0.0);
-    double pods = completedPods + migrated * (currentPod - completedPods);
-    return Math.clamp(totalPods == 0 ? migrated : pods / totalPods, 0, 1);
   }
 
   /** Formats a time for a message. */

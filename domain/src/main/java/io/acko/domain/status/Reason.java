@@ -832,7 +832,7 @@ public enum Reason implements ApiEnum {
       "PartitionsMigrating",
       Category.WAITING,
       "partitions are migrating between Aerospike nodes",
-      "wait; spec.lifecycle.migrationSpeed: Fast shortens the migrations of planned changes"),
+      "wait; spec.lifecycle.migrationSpeed: Fast shortens migrations, at the cost of a higher latency"),
   CLUSTER_KEY_MISMATCH(
       "ClusterKeyMismatch",
       Category.WAITING,
@@ -964,12 +964,22 @@ public enum Reason implements ApiEnum {
       "AddingPods",
       Category.PROGRESS,
       "a scale-up adds fewer pods at a time than there are replicas, so that every record keeps a copy on disk",
-      "wait; spec.lifecycle.migrationSpeed: Fast shortens the migrations of planned changes"),
+      "wait; spec.lifecycle.migrationSpeed: Fast shortens migrations, at the cost of a higher latency"),
   APPLYING_DYNAMIC_CONFIG(
       "ApplyingDynamicConfig",
       Category.PROGRESS,
       "a dynamic configuration change is being applied to the running Aerospike nodes",
       "no action needed"),
+  RESIZING_POD(
+      "ResizingPod",
+      Category.PROGRESS,
+      "the kubelet has not yet confirmed the new CPU or memory of a running pod",
+      "no action needed; if the kubelet does not resize the pod, the operator restarts it"),
+  RESIZE_NEEDS_RESTART(
+      "ResizeNeedsRestart",
+      Category.CHANGE_NOTE,
+      "an edit changes only CPU or memory, but a pod cannot take it while it runs",
+      "no action needed; the pod restarts after the usual safety checks"),
   OPERATION_IN_PROGRESS(
       "OperationInProgress",
       Category.PROGRESS,

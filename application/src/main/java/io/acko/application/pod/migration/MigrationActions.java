@@ -8,7 +8,6 @@ import io.acko.domain.pod.migration.MigrationAction.Log;
 import io.acko.domain.pod.migration.MigrationAction.ReplaceLimit;
 import io.acko.domain.pod.migration.MigrationAction.SetSleep;
 import io.acko.domain.pod.migration.MigrationAction.SetThreads;
-import io.acko.domain.pod.migration.MigrationAction.SlowDownPeers;
 import io.acko.domain.pod.migration.MigrationAction.UndoChanges;
 import io.acko.domain.pod.migration.MigrationSetting;
 import io.acko.domain.pod.migration.MigrationState;
@@ -36,6 +35,10 @@ final class MigrationActions {
     return saved.state();
   }
 
+  ChangedSettings changes() {
+    return saved.changes();
+  }
+
   /** Carries out the actions in order. Returns false as soon as one has failed. */
   boolean carryOut(List<MigrationAction> actions, ServerSettings server) {
     return actions.stream().allMatch(action -> carryOut(action, server));
@@ -51,10 +54,6 @@ final class MigrationActions {
       case SetSleep(long microseconds) -> changeSleep(microseconds, server);
       case UndoChanges() -> undoChanges(server);
       case ReplaceLimit replacement -> replaceLimit(replacement, server);
-      case SlowDownPeers() -> {
-        PeerSlowDown.request(ports);
-        yield true;
-      }
       case Log(String line) -> {
         ports.log().say("aerospike-migrations: " + line);
         yield true;

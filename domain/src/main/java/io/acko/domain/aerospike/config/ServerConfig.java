@@ -24,6 +24,7 @@ import io.acko.domain.spec.AccessAddressType;
 import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Memo;
+import io.acko.domain.spec.MigrationSettings;
 import io.acko.domain.spec.NamespaceSections;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
@@ -390,10 +391,17 @@ public final class ServerConfig {
   }
 
   /** Returns whether the user has chosen a speed for migrations. */
-  public boolean setsMigrationSpeed() {
+  private boolean setsMigrationSpeed() {
     JsonObject config = document.orElse(JsonObject.EMPTY);
     return Stream.concat(Stream.of(config.map("service")), NamespaceSections.in(config))
         .anyMatch(section -> MigrationRequest.PARAMETERS.stream().anyMatch(section::has));
+  }
+
+  /** Returns how far the pods may raise the speed. A speed in any rack's configuration wins. */
+  public static MigrationSettings.Speed migrationSpeed(ClusterSpec spec) {
+    return ofRacks(spec).anyMatch(ServerConfig::setsMigrationSpeed)
+        ? MigrationSettings.Speed.UNCHANGED
+        : spec.lifecycle().migrations().speed();
   }
 
   /** Returns the highest {@code min-cluster-size} of any rack; empty if the spec sets none. */

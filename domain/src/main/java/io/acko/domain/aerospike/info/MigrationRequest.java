@@ -37,14 +37,11 @@ public record MigrationRequest(int value) {
   /** Requests a return to the normal migration speed. This request does not end a hold. */
   public static final MigrationRequest RESTORE = new MigrationRequest(FIRST_VALUE);
 
-  /**
-   * Requests three migration threads and no {@code migrate-sleep}. In a request for more speed, the
-   * value is 160 plus the number of threads.
-   */
+  /** The request with which an agent begins to adapt the speed of its own server. */
   public static final MigrationRequest FASTER = new MigrationRequest(163);
 
-  /** Requests eight migration threads and no {@code migrate-sleep}. */
-  public static final MigrationRequest FASTEST = new MigrationRequest(168);
+  /** The pods of release 0.2.0 can have each value up to this one during a higher speed. */
+  private static final int LAST_SPEED_VALUE = 168;
 
   public static final String INCOMING = "migrate-max-num-incoming";
   public static final String THREADS = "migrate-threads";
@@ -112,7 +109,7 @@ public record MigrationRequest(int value) {
   }
 
   public boolean raisesSpeed() {
-    return value > RESTORE.value && value <= FASTEST.value;
+    return value > RESTORE.value && value <= LAST_SPEED_VALUE;
   }
 
   public AdminCommand command() {

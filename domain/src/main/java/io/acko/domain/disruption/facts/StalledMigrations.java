@@ -4,6 +4,7 @@ import io.acko.domain.observation.AerospikeEndpoint;
 import io.acko.domain.observation.AerospikeNodeInfo;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
+import io.acko.domain.observation.WaitingServers;
 import io.acko.domain.state.storage.NonPersistentNamespaces;
 import io.acko.domain.status.MigrationStatus;
 import java.time.Duration;
@@ -130,13 +131,21 @@ public final class StalledMigrations {
    */
   public static boolean isStalled(ObservedCluster observed) {
     List<AerospikeEndpoint> servers = observed.servers();
+    // The others count a silent server whose factor has caused the stall, even after a revert.
+    long silent =
+        observed.pods().stream()
+            .filter(pod -> WaitingServers.isWaiting(observed, pod.name()))
+            .count();
     return servers.size() > 1
         && servers.stream()
             .allMatch(
                 server ->
                     observed
                         .node(server.pod())
-                        .map(node -> isStalled(node, servers.size()))
+                        .map(
+                            node ->
+                                isStalled(node, servers.size())
+                                    || isStalled(node, servers.size() + (int) silent))
                         .is(true));
   }
 

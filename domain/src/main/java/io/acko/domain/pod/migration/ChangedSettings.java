@@ -1,6 +1,7 @@
 package io.acko.domain.pod.migration;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The settings other than the limit that the agent has changed, or is about to change. */
@@ -21,23 +22,23 @@ public record ChangedSettings(List<Change> all) {
 
   /**
    * Adds a change that the agent is about to make. The present value counts as the server's own,
-   * unless it is the agent's last temporary value.
+   * unless it is a temporary one. That earlier change then stays too, because the agent can be
+   * killed before the server has the new value.
    */
   public ChangedSettings with(MigrationSetting setting, long present, long temporary) {
-    long own =
-        all.stream()
-            .filter(earlier -> earlier.setting().equals(setting) && earlier.isInForce(present))
-            .map(Change::own)
-            .findFirst()
-            .orElse(present);
-    return with(new Change(setting, own, temporary));
+    Optional<Change> earlier = inForce(setting, present);
+    Stream<Change> others = all.stream().filter(other -> !other.setting().equals(setting));
+    return new ChangedSettings(Stream.concat(others, earlier.stream()).toList())
+        .with(new Change(setting, earlier.map(Change::own).orElse(present), temporary));
   }
 
   ChangedSettings with(Change change) {
-    return new ChangedSettings(
-        Stream.concat(
-                all.stream().filter(other -> !other.setting().equals(change.setting())),
-                Stream.of(change))
-            .toList());
+    return new ChangedSettings(Stream.concat(all.stream(), Stream.of(change)).distinct().toList());
+  }
+
+  Optional<Change> inForce(MigrationSetting setting, long present) {
+    return all.stream()
+        .filter(one -> one.setting().equals(setting) && one.isInForce(present))
+        .findFirst();
   }
 }

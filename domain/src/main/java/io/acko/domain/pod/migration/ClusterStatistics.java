@@ -12,11 +12,16 @@ import java.util.Optional;
  * @param uptime the agent's clock. Unlike the agent's own time, it continues when the agent is
  *     killed
  * @param migrates whether the server has partitions left to send or to receive
+ * @param records on this server; 0 if it does not report them
  */
-public record ClusterStatistics(long size, String key, Duration uptime, boolean migrates) {
+public record ClusterStatistics(
+    long size, String key, Duration uptime, boolean migrates, long records) {
   public static final String COMMAND = "statistics";
 
-  /** Reads the reply to {@link #COMMAND}. The result is empty if any value is malformed. */
+  /**
+   * Reads the reply to {@link #COMMAND}. The result is empty if a value other than the records is
+   * malformed.
+   */
   public static Optional<ClusterStatistics> in(InfoReply reply) {
     return reply.fields().flatMap(ClusterStatistics::in);
   }
@@ -31,6 +36,10 @@ public record ClusterStatistics(long size, String key, Duration uptime, boolean 
     }
     return Optional.of(
         new ClusterStatistics(
-            size.get(), key.get(), Duration.ofSeconds(uptime.get()), remaining.get() > 0));
+            size.get(),
+            key.get(),
+            Duration.ofSeconds(uptime.get()),
+            remaining.get() > 0,
+            Numerals.decimal(fields, "objects").orElse(0L)));
   }
 }

@@ -3,19 +3,15 @@ package io.acko.domain.pod.migration;
 import io.acko.domain.pod.migration.MigrationAction.Enter;
 import io.acko.domain.pod.migration.MigrationAction.Log;
 import io.acko.domain.pod.migration.MigrationAction.ReplaceLimit;
-import io.acko.domain.pod.migration.MigrationAction.SlowDownPeers;
 import io.acko.domain.pod.migration.MigrationAction.UndoChanges;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Optional;
 
 /**
  * Decides when a hold or a higher speed ends, and how the server gets its own settings back. Each
  * method is for one {@link MigrationPhase}, and returns no actions if that phase continues.
  */
 public final class EndRules {
-  /** Two or more blocks in the write queue of a file or device, or in that of its shadow. */
-  private static final Pattern GROWN_WRITE_QUEUE = Pattern.compile("write_q=([2-9]|[0-9][0-9])");
-
   private EndRules() {}
 
   public static List<MigrationAction> whileExpecting(
@@ -51,28 +47,16 @@ public final class EndRules {
         .orElse(List.of());
   }
 
-  /** If this returns no actions, {@link #forWriteQueue} can still end the higher speed. */
-  public static List<MigrationAction> whileFast(MigrationState state, ClusterStatistics cluster) {
-    boolean continues =
-        cluster.key().equals(state.fastKey())
-            && cluster.migrates()
-            && !state.hasLasted(MigrationTimes.MAX_SPEED_TIME, cluster);
-    return continues ? List.of() : end(state, cluster, "the migration has ended or its time is up");
-  }
-
   /**
-   * Ends a higher speed if the storage of an Aerospike namespace cannot keep up. The other nodes
-   * send the records that fill the queue, so they must slow down too.
+   * Ends a higher speed together with its cause.
    *
-   * @param statistics the response to {@code namespace/NAME}
+   * @param objection why the speed must end although the migration goes on
    */
-  public static List<MigrationAction> forWriteQueue(
-      MigrationState state, ClusterStatistics cluster, String namespace, String statistics) {
-    if (!GROWN_WRITE_QUEUE.matcher(statistics).find()) {
-      return List.of();
-    }
-    String reason = "the write queue of namespace " + namespace + " has grown";
-    return List.of(new SlowDownPeers(), new Enter(state.restoring(reason, cluster)));
+  public static List<MigrationAction> whileFast(
+      MigrationState state, ClusterStatistics cluster, Optional<String> objection) {
+    return cluster.key().equals(state.fastKey()) && cluster.migrates()
+        ? objection.map(reason -> end(state, cluster, reason)).orElse(List.of())
+        : end(state, cluster, "the migration has ended");
   }
 
   /** The limit returns last, because it shows the operator that a request is still in force. */

@@ -25,9 +25,6 @@ public sealed interface MigrationAction {
     }
   }
 
-  /** Asks the other Aerospike nodes to end their higher speed. */
-  record SlowDownPeers() implements MigrationAction {}
-
   /** Writes a line to the container's log. */
   record Log(String line) implements MigrationAction {}
 }

@@ -5,8 +5,8 @@ public enum MigrationPhase {
   /** The server has its own settings. */
   IDLE,
   /**
-   * Migrations run at a higher speed. This lasts until the migration ends, the cluster changes, a
-   * write queue grows, or the time is up.
+   * The agent adapts the speed of migrations to the load. This lasts until the migration ends or
+   * stalls, or the cluster changes.
    */
   FAST,
   /**

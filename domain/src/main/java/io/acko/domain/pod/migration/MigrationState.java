@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param keptLimit the limit of the present phase; someone else has set any other value
  * @param since the server's uptime when the phase began
  * @param fullSize the number of Aerospike nodes at which a hold ends
- * @param fastKey the cluster key of the migration that runs faster
+ * @param fastKey the cluster key of the last migration that ran faster
  * @param reason why the settings are being restored. It is only logged, and is not in the file
  */
 public record MigrationState(
@@ -24,7 +24,7 @@ public record MigrationState(
     long fullSize,
     String fastKey,
     Optional<String> reason) {
-  private static final long SERVER_DEFAULT_LIMIT = 4;
+  static final long SERVER_DEFAULT_LIMIT = 4;
 
   /** Returns the state beside a server that has just started with this configuration. */
   public static MigrationState atStart(ConfLines conf) {

@@ -15,13 +15,13 @@ import java.util.stream.Stream;
  * killed. Each start of the server removes the file. During a higher speed, it looks like this:
  *
  * <pre>
- * fast 4 168 3600 0 A1B2C3
- * service;migrate-threads 1 8
+ * fast 4 163 3600 0 A1B2C3
+ * service;migrate-threads 1 2
  * namespace;namespace=test;migrate-sleep 1 0
  * </pre>
  *
  * <p>The first line is the {@link MigrationState}. Each further line is a changed setting with its
- * own and its temporary value.
+ * own and a temporary value.
  */
 public record MigrationStateFile(MigrationState state, ChangedSettings changes) {
   private static final Pattern STATE =

@@ -27,8 +27,5 @@ public final class MigrationTimes {
    */
   public static final Duration UNCONFIRMED_HOLD = Duration.ofSeconds(30);
 
-  /** A higher speed ends after this time, unless the operator requests it again. */
-  public static final Duration MAX_SPEED_TIME = Duration.ofMinutes(30);
-
   private MigrationTimes() {}
 }

@@ -4,7 +4,6 @@ import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.pod.migration.MigrationAction.Enter;
 import io.acko.domain.pod.migration.MigrationAction.Log;
 import io.acko.domain.pod.migration.MigrationAction.ReplaceLimit;
-import io.acko.domain.pod.migration.MigrationAction.SetSleep;
 import io.acko.domain.pod.migration.MigrationAction.SetThreads;
 import io.acko.domain.pod.migration.MigrationAction.UndoChanges;
 import java.util.ArrayList;
@@ -40,8 +39,10 @@ public final class RequestRules {
     if (fullSize.isPresent() && acceptsHold(state, fullSize.get(), cluster)) {
       return beginHold(state, limit, fullSize.get(), cluster);
     }
-    if (request.get().raisesSpeed() && acceptsSpeed(state, settings)) {
-      return beginSpeed(state, limit, cluster);
+    if (request.get().raisesSpeed()
+        && SpeedRules.hasDefaultSpeed(state, settings)
+        && SpeedRules.isWorthwhile(state, cluster)) {
+      return List.of(new Enter(state.fast(limit, cluster)));
     }
     ReplaceLimit putBack = new ReplaceLimit(limit, state.keptLimit());
     return request.get().equals(MigrationRequest.RESTORE) && state.phase() == MigrationPhase.FAST
@@ -75,21 +76,5 @@ public final class RequestRules {
     actions.add(new Log("holding migrations while a pod is away"));
     actions.add(new ReplaceLimit(limit, 0));
     return List.copyOf(actions);
-  }
-
-  /** A delayed request must end neither a hold nor an administrator's pause. */
-  private static boolean acceptsSpeed(MigrationState state, ServiceSettings settings) {
-    return (state.phase() == MigrationPhase.IDLE || state.phase() == MigrationPhase.FAST)
-        && state.ownLimit() > 0
-        && settings.threads() > 0;
-  }
-
-  private static List<MigrationAction> beginSpeed(
-      MigrationState state, long limit, ClusterStatistics cluster) {
-    return List.of(
-        new SetThreads(limit - MigrationRequest.RESTORE.value() + 1),
-        new SetSleep(0),
-        new Enter(state.fast(limit, cluster)),
-        new Log("migrating faster"));
   }
 }

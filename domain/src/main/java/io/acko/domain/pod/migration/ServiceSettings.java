@@ -32,11 +32,6 @@ public record ServiceSettings(long limit, long threads) {
     return MigrationRequest.of(Math.clamp(limit, 0, Integer.MAX_VALUE));
   }
 
-  /** Returns whether the server migrates at a higher speed, or has been asked to. */
-  public boolean requestsSpeed() {
-    return request().filter(MigrationRequest::raisesSpeed).isPresent();
-  }
-
   /** Returns whether the server neither sends nor accepts partitions. */
   public boolean isHeld() {
     return limit == 0 && threads == 0;

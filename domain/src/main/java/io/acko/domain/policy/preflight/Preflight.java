@@ -225,9 +225,6 @@ public record Preflight(ObservedCluster observed, Rack rack, PreflightPods sizes
   }
 
   private static boolean isDynamic(ObservedCluster observed, Rack rack) {
-    if (!ConfigUpdate.mayAvoidRestart(observed.spec(), observed.names().defaults())) {
-      return false;
-    }
     ClusterResource resource = observed.resource();
     List<ObservedPod> pods =
         observed.pods().stream().filter(pod -> pod.rack() == rack.id()).toList();

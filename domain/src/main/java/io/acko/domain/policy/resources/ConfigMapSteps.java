@@ -1,6 +1,7 @@
 package io.acko.domain.policy.resources;
 
 import io.acko.domain.aerospike.config.ConflictResolution;
+import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.disruption.checks.PlannedRefills;
 import io.acko.domain.disruption.facts.DeferredFactors;
 import io.acko.domain.disruption.facts.MigrationHold;
@@ -17,6 +18,8 @@ import io.acko.domain.observation.StatusBackup;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.ReconcileContext;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.MigrationSettings;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.storage.InheritedPvcs;
 import io.acko.domain.state.storage.InitializedPods;
@@ -94,10 +97,18 @@ final class ConfigMapSteps {
                   .overlaidBy(conflicts)
                   .overlaidBy(surplus.of(rack.id()))
                   .overlaidBy(membership.of(rack.id()))
-                  .overlaidBy(hold));
+                  .overlaidBy(hold)
+                  .overlaidBy(speed(context.spec())));
       steps.addAll(context.apply(context.cache().get(configMap)));
     }
     return steps;
+  }
+
+  private static JsonObject speed(ClusterSpec spec) {
+    MigrationSettings.Speed speed = ServerConfig.migrationSpeed(spec);
+    return speed == MigrationSettings.Speed.AUTO
+        ? JsonObject.EMPTY
+        : JsonObject.of(StartupFiles.MIGRATION_SPEED, speed.text());
   }
 
   /**
@@ -114,6 +125,7 @@ final class ConfigMapSteps {
                 List.of(
                     StartupFiles.REFILL_DUE,
                     StartupFiles.MIGRATION_HOLD,
+                    StartupFiles.MIGRATION_SPEED,
                     StartupFiles.BY_TIME_NAMESPACES))
             .flatMap(List::stream)
             .filter(key -> rack.observed().configMapEntry(rack.id(), key).isPresent())

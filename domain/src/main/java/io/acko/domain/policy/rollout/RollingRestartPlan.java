@@ -18,6 +18,7 @@ import io.acko.domain.disruption.records.PodStorage;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.policy.preflight.SuccessorCheck;
+import io.acko.domain.policy.resize.InPlaceChange;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.storage.LostLocalPvcs;
 import io.acko.domain.state.storage.NamespaceStorage;
@@ -49,7 +50,8 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
    */
   static RollingRestartPlan of(SafetyContext safety) {
     ObservedCluster observed = safety.observed();
-    List<String> dynamic = DynamicConfigPlan.podsWithoutRestart(observed);
+    List<String> running = new ArrayList<>(DynamicConfigPlan.podsWithoutRestart(observed));
+    running.addAll(InPlaceChange.podsWithoutRestart(safety));
     // Empty surplus pods are normally not restarted. If the cluster has no other pods, they are
     // restarted anyway, because a scale-down needs a running Aerospike node.
     boolean hasOtherPod = !safety.pods().values().stream().allMatch(PodFacts::isEmptySurplus);
@@ -63,7 +65,7 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
 
         ObservedPod pod = found.get();
         boolean needsRestart =
-            (!safety.revisions().isCurrent(name) && !dynamic.contains(name))
+            (!safety.revisions().isCurrent(name) && !running.contains(name))
                 || (!pod.ready() && otherReason(observed, safety.operatorState(), pod).isPresent())
                 || isOutdated(safety, pod);
         if (!needsRestart) {
@@ -286,6 +288,15 @@ record RollingRestartPlan(SafetyContext safety, ObservedCluster observed, List<O
 
   boolean hasOthersThan(ObservedPod pod) {
     return observed.pods().stream().anyMatch(other -> !other.name().equals(pod.name()));
+  }
+
+  /** Returns the reason, and why a resize has not been enough. */
+  String explanation(ObservedPod pod) {
+    return reason(pod).text()
+        + InPlaceChange.of(observed, pod, safety.now())
+            .flatMap(InPlaceChange::obstacle)
+            .map("; "::concat)
+            .orElse("");
   }
 
   RestartReason reason(ObservedPod pod) {

@@ -67,7 +67,7 @@ public final class RollingRestartPolicy implements ReconcilePolicy {
         DisruptionRequest.restart(names, reason),
         "Restart of " + String.join(", ", names),
         pods.stream()
-            .map(pod -> DisruptionPlanner.restartStep(context, pod, reason.text()))
+            .map(pod -> DisruptionPlanner.restartStep(context, pod, rollout.explanation(pod)))
             .toList());
   }
 }

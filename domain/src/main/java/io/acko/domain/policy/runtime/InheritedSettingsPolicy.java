@@ -27,7 +27,7 @@ public final class InheritedSettingsPolicy implements ReconcilePolicy {
   @Override
   public PolicyResult evaluate(ReconcileContext context) {
     if (context.specUnverified()
-        || !context.spec().enableDynamicConfigUpdate()
+        || !context.spec().updatesDynamically(context.names().defaults())
         || context.operatorState().dynamicConfig().isPresent()) {
       return new PolicyResult.InSync();
     }

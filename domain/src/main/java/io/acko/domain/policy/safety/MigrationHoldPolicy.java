@@ -65,7 +65,7 @@ public final class MigrationHoldPolicy implements ReconcilePolicy {
             restarted.contains(pod)
                 && node.migrations().arePending()
                 && !node.holdsMigrations()
-                && node.migrationRequest().isEmpty());
+                && node.migrationRequest().flatMap(MigrationRequest::fullSize).isEmpty());
   }
 
   /**

@@ -13,6 +13,7 @@ import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.policy.Computation;
 import io.acko.domain.policy.ComputationCache;
+import io.acko.domain.policy.resize.InPlaceChange;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectRef;
@@ -42,6 +43,7 @@ import java.util.stream.Collectors;
  * @param podProblems the pods that are known not to run, each with the cause
  * @param outdated pods that need a restart to match the spec
  * @param dynamicPending pods that need only a dynamic change to match the spec
+ * @param resizePending pods that get their new pod spec without a restart
  * @param revisionPending pods that match the spec but were created by an older operator version
  * @param unobservedStatefulSet a StatefulSet whose controller has not observed its latest
  *     generation, so its revision is not reliable
@@ -59,6 +61,7 @@ record ClusterHealth(
     List<Problem> podProblems,
     List<String> outdated,
     List<String> dynamicPending,
+    List<String> resizePending,
     List<String> revisionPending,
     Optional<String> unobservedStatefulSet,
     int surplus,
@@ -88,6 +91,7 @@ record ClusterHealth(
     boolean all = nodes.size() == serving.size() && !nodes.isEmpty();
     PodRevisionComparison revisions = inEffect.revisions();
     List<String> dynamic = DynamicConfigPlan.podsWithoutRestart(observed);
+    List<String> inPlace = InPlaceChange.podsWithoutRestart(inEffect);
     SortedMap<String, NamespaceStatus> namespaces =
         NamespaceStatusCalculator.of(observed, observed.status().namespaces());
     boolean changesConfig =
@@ -101,8 +105,11 @@ record ClusterHealth(
             .problems(
                 inEffect.now(),
                 pod -> DepartingPods.haveCopiesElsewhere(inEffect.withStoredState(), List.of(pod))),
-        revisions.outdated().keySet().stream().filter(pod -> !dynamic.contains(pod)).toList(),
+        revisions.outdated().keySet().stream()
+            .filter(pod -> !dynamic.contains(pod) && !inPlace.contains(pod))
+            .toList(),
         dynamic,
+        inPlace,
         revisions.pending(),
         revisions.unobserved().stream().findFirst(),
         surplus(observed),

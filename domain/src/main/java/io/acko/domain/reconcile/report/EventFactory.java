@@ -10,9 +10,11 @@ import io.acko.domain.manifest.PdbManifest;
 import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.ResizeNote;
 import io.acko.domain.plan.ClusterEvent;
 import io.acko.domain.plan.ClusterEvent.Severity;
 import io.acko.domain.plan.StatefulSetMutations;
+import io.acko.domain.plan.WritePrecondition;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.policy.ComputationCache;
 import io.acko.domain.policy.preflight.Preflight;
@@ -172,9 +174,10 @@ public final class EventFactory {
                   pod + " applied the configuration change without a restart",
                   "live/" + seen.uid().text() + "/" + seen.version().text()));
       case WriteStep.SetReadinessGate gate -> Optional.of(readinessGate(gate));
+      case WriteStep.MergeMetadata merge -> resized(merge, observed);
       case WriteStep.Annotate _,
           WriteStep.PatchMetadata _,
-          WriteStep.MergeMetadata _,
+          WriteStep.ResizePod _,
           WriteStep.SendInfoCommands _ ->
           Optional.empty();
     };
@@ -214,6 +217,23 @@ public final class EventFactory {
                     "The change is applied without a preflight; the rolling restart stops if its first pod does not become ready. "
                         + why,
                     "preflight/" + observed.resource().generation()));
+  }
+
+  /** The operator removes the note of a resize once the kubelet has confirmed that resize. */
+  private static Optional<ClusterEvent> resized(
+      WriteStep.MergeMetadata step, ObservedCluster observed) {
+    WritePrecondition seen = step.precondition();
+    return observed
+        .pod(step.target().name())
+        .filter(pod -> pod.size().note().isPresent())
+        .filter(
+            _ -> step.metadata().map("annotations").entries().containsKey(ResizeNote.ANNOTATION))
+        .map(
+            pod ->
+                ClusterEvent.normal(
+                    "PodResized",
+                    pod.name() + " has the CPU and memory of the spec, without a restart",
+                    "resized/" + seen.uid().text() + "/" + seen.version().text()));
   }
 
   private static ClusterEvent readinessGate(WriteStep.SetReadinessGate gate) {

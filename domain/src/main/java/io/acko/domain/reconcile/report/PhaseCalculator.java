@@ -215,6 +215,11 @@ record PhaseCalculator(ClusterPhase phase, String reason, List<Problem> quoted) 
           "The dynamic configuration is not yet confirmed on "
               + String.join(", ", health.dynamicPending()));
     }
+    if (!health.resizePending().isEmpty()) {
+      return new PhaseCalculator(
+          busy,
+          "Updating these pods without a restart: " + String.join(", ", health.resizePending()));
+    }
     if (!health.outdated().isEmpty() || !health.configPending().isEmpty()) {
       List<String> pods = health.outdated().isEmpty() ? health.configPending() : health.outdated();
       return new PhaseCalculator(

@@ -6,6 +6,7 @@ import io.acko.domain.failure.Obstacle;
 import io.acko.domain.failure.ValidationFinding;
 import io.acko.domain.observation.BootstrapState;
 import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.policy.resize.InPlaceChange;
 import io.acko.domain.state.storage.ClusterPvcs;
 import io.acko.domain.state.storage.OversizedStorage;
 import io.acko.domain.state.topology.RackTopology;
@@ -169,6 +170,14 @@ final class ProblemFinder {
               Reason.EDITION_UNSUPPORTED,
               "spec.aerospikeAccessControl has no effect, because Community Edition has no users or roles"));
     }
+    InPlaceChange.pending(input.facts().inEffect()).stream()
+        .filter(change -> !change.avoidsRestart())
+        .findFirst()
+        .map(
+            change ->
+                "%s needs a restart for its new resources, because %s"
+                    .formatted(change.pod().name(), change.obstacle().orElseThrow()))
+        .ifPresent(message -> notes.add(new Problem(Reason.RESIZE_NEEDS_RESTART, message)));
     if (!health.revisionPending().isEmpty()) {
       notes.add(
           new Problem(

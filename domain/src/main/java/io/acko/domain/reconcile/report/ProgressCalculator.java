@@ -4,6 +4,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.Uid;
 import io.acko.domain.state.topology.RackTopology;
+import io.acko.domain.state.topology.SurplusRecords;
 import io.acko.domain.status.ChangeProgress;
 import io.acko.domain.status.ChangeProgress.Sample;
 import io.acko.domain.status.ClusterPhase;
@@ -149,6 +150,7 @@ final class ProgressCalculator {
     Optional<Sample> migrationStart = migrationStart(finished == 0 ? last : Optional.empty());
     Optional<Duration> migrationLeft =
         migration.flatMap(now -> migrationStart.flatMap(start -> migrationLeft(start, now)));
+    double podShare = podShare(migrationStart);
     boolean awaitsApproval =
         input
             .firstWait()
@@ -158,19 +160,28 @@ final class ProgressCalculator {
         pending.isEmpty() ? 0 : completed + Math.max(awaitsApproval ? 0 : 1, active.size());
     int totalPods = completed + pending.size();
     Optional<Duration> timeLeft =
-        timeLeft(
-                podStart.map(this::since),
-                podDuration,
-                migrationLeft,
-                migratedShare(migrationStart))
+        timeLeft(podStart.map(this::since), podDuration, migrationLeft, podShare)
             .filter(_ -> !halted)
             .map(ChangeProgress::rounded);
+    double share =
+        totalPods == 0 ? podShare : (completed + podShare * (currentPod - completed)) / totalPods;
+    // Between two migrations of one pod, nothing shows how far that pod has come.
+    int earlier =
+        last.filter(
+                one ->
+                    totalPods > 0
+                        && one.totalPods() == totalPods
+                        && one.completedPods() == completed)
+            .map(ChangeProgress::percentDone)
+            .orElse(0);
+    int percent = Math.clamp(Math.max(earlier, (int) (share * 100)), 0, 99);
     return Optional.of(
         new ChangeProgress(
-            summary(describePods(completed, currentPod, halted), timeLeft),
+            summary(describePods(completed, currentPod, halted), percent, timeLeft),
             completed,
             currentPod,
             totalPods,
+            percent,
             health.migrations(),
             timeLeft,
             podStart,
@@ -184,7 +195,7 @@ final class ProgressCalculator {
         || before.progress().filter(last -> last.completedPods() > 0).isPresent();
   }
 
-  private String summary(Optional<String> pods, Optional<Duration> timeLeft) {
+  private String summary(Optional<String> pods, int percent, Optional<Duration> timeLeft) {
     Optional<String> partitions =
         health
             .migrations()
@@ -193,7 +204,9 @@ final class ProgressCalculator {
     String work =
         pods.map(text -> text + partitions.map(", migrating "::concat).orElse(""))
             .orElse("migrating " + partitions.orElse("partitions"));
-    return work + timeLeft.map(time -> ", about " + ChangeProgress.text(time) + " left").orElse("");
+    return work
+        + (percent > 0 ? ", " + percent + "% done" : "")
+        + timeLeft.map(time -> ", about " + ChangeProgress.text(time) + " left").orElse("");
   }
 
   private Optional<String> describePods(int completed, int currentPod, boolean halted) {
@@ -303,12 +316,13 @@ final class ProgressCalculator {
   }
 
   /**
-   * Returns the first sample of the running migration. It is taken only once all pods have joined,
-   * because migrations start again when a pod joins.
+   * Returns the first sample of the running migration. Migrations start again when a pod joins, so
+   * a sample is taken only once all pods have joined, or while a pod waits for its copies.
    */
   private Optional<Sample> migrationStart(Optional<ChangeProgress> last) {
-    int members = topology.pods().size() - ignored.size();
-    if (health.membershipProblem().isPresent() || !health.size().equals(Optional.of(members))) {
+    if (!isCopying()
+        && (health.membershipProblem().isPresent()
+            || !health.size().equals(Optional.of(members())))) {
       return Optional.empty();
     }
     if (health.migrations().isEmpty()) {
@@ -333,9 +347,25 @@ final class ProgressCalculator {
         || since(now.lastChecked()).compareTo(STALLED_AFTER) >= 0) {
       return Optional.empty();
     }
+    // The fill of the pod is as large as the copy of its records.
+    long left = now.remainingPartitions() + (isCopying() ? start.partitions() : 0);
     return Optional.of(
-        Duration.ofMillis(
-            Math.round((double) elapsed.toMillis() * now.remainingPartitions() / migrated)));
+        Duration.ofMillis(Math.round((double) elapsed.toMillis() * left / migrated)));
+  }
+
+  private int members() {
+    return topology.pods().size() - ignored.size();
+  }
+
+  /** Returns whether the restarted pod starts only after the others have copied its records. */
+  private boolean awaitsCopies() {
+    return active.size() == 1
+        && verb(active.iterator().next()) == Verb.RESTART
+        && !SurplusRecords.allowed(observed).isEmpty();
+  }
+
+  private boolean isCopying() {
+    return awaitsCopies() && health.size().equals(Optional.of(members() - 1));
   }
 
   /**
@@ -372,8 +402,12 @@ final class ProgressCalculator {
     return perPod.map(each -> left.plus(each.multipliedBy(further)));
   }
 
-  private double migratedShare(Optional<Sample> start) {
-    return start.flatMap(one -> health.migrations().map(one::migratedShare)).orElse(0.0);
+  /** Returns how far the present pod has come. A copy and the fill after it count half each. */
+  private double podShare(Optional<Sample> start) {
+    Optional<Double> migrated = start.flatMap(one -> health.migrations().map(one::migratedShare));
+    return migrated
+        .map(share -> awaitsCopies() ? (share + (isCopying() ? 0 : 1)) / 2 : share)
+        .orElse(0.0);
   }
 
   private static Duration weighted(Duration first, Duration second, double shareOfFirst) {

@@ -7,7 +7,6 @@ import io.acko.domain.observation.ClusterResource;
 import io.acko.domain.observation.ConfigHash;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
-import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
 import java.util.List;
@@ -54,7 +53,7 @@ public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
                   !pod.isFromGoOperator(),
                   added ->
                       of(
-                          desired,
+                          desired.updatesDynamically(resource.names().defaults()),
                           from.changeTo(next, resource.names(), desired, added),
                           from.differsOnlyInMinimumFrom(next))));
         }
@@ -64,12 +63,14 @@ public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
   }
 
   /**
-   * An edit of only {@code min-cluster-size} may have to end an outage, so it restarts no pod. It
-   * changes the hash only in a cluster from the Go operator.
+   * An edit without an effect, such as an empty section, restarts no pod in any cluster.
+   *
+   * <p>An edit of only {@code min-cluster-size} may have to end an outage, so it restarts no pod.
+   * It changes the hash only in a cluster from the Go operator.
    */
-  private static ConfigUpdate of(ClusterSpec desired, ConfigChangeSet change, boolean onlyMinimum) {
+  public static ConfigUpdate of(boolean isEnabled, ConfigChangeSet change, boolean onlyMinimum) {
     boolean isAllowed =
-        desired.enableDynamicConfigUpdate() || onlyLowersFactorsToOne(change) || onlyMinimum;
+        isEnabled || change.changes().isEmpty() || onlyLowersFactorsToOne(change) || onlyMinimum;
     return new ConfigUpdate(change, isAllowed && isDynamic(change));
   }
 
@@ -83,16 +84,6 @@ public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
         && change.changes().stream()
             .allMatch(
                 one -> ReplicationFactors.isFactor(one) && one.after().equals(Optional.of("1")));
-  }
-
-  /**
-   * Returns whether an update to this spec could avoid a restart at all. This quick test compares
-   * no configuration files.
-   */
-  public static boolean mayAvoidRestart(ClusterSpec desired, ClusterDefaults defaults) {
-    return desired.enableDynamicConfigUpdate()
-        || defaults.isFromGoOperator()
-        || ReplicationFactors.of(desired).byNamespace().containsValue(1);
   }
 
   /** Returns whether every difference can be set on a running node and read back. */
@@ -122,7 +113,7 @@ public record ConfigUpdate(ConfigChangeSet change, boolean avoidsRestart) {
   /** Returns whether the spec enables dynamic updates and all ready nodes run its configuration. */
   public static boolean hasReachedAllNodes(ClusterSpec spec, ObservedCluster observed) {
     List<ObservedPod> ready = observed.pods().stream().filter(pod -> pod.isServerReady()).toList();
-    return spec.enableDynamicConfigUpdate()
+    return spec.updatesDynamically(observed.names().defaults())
         && !ready.isEmpty()
         && ready.stream()
             .allMatch(

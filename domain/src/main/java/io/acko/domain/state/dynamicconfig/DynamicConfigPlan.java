@@ -125,9 +125,6 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
 
   /** Returns the outdated pods that get their whole change without a restart. */
   public static List<String> podsWithoutRestart(ObservedCluster observed) {
-    if (!ConfigUpdate.mayAvoidRestart(observed.spec(), observed.names().defaults())) {
-      return List.of();
-    }
     return of(observed).stream()
         .flatMap(plan -> plan.targets().values().stream())
         .filter(Target::avoidsRestart)

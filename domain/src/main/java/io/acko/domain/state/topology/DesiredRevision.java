@@ -133,7 +133,8 @@ public record DesiredRevision(
     return first.matches() && second.matches() && !first.group(1).equals(second.group(1));
   }
 
-  static Optional<String> annotation(JsonObject set, String name) {
+  /** Returns an annotation of a StatefulSet's pod template. */
+  public static Optional<String> annotation(JsonObject set, String name) {
     return set.map("spec")
         .map("template")
         .text("metadata", "annotations", name)
@@ -158,7 +159,10 @@ public record DesiredRevision(
     if (!pod.revision().configHash().equals(configHash)) {
       return Optional.of(RestartReason.CONFIG_CHANGED);
     }
-    return hasPodSpecOf(pod) && !waitsWithOtherBlockList(pod) && !waitsForOtherAgentImage(pod)
+    return hasPodSpecOf(pod)
+            && pod.size().note().isEmpty()
+            && !waitsWithOtherBlockList(pod)
+            && !waitsForOtherAgentImage(pod)
         ? Optional.empty()
         : Optional.of(RestartReason.POD_SPEC_CHANGED);
   }
@@ -201,7 +205,8 @@ public record DesiredRevision(
     return isSameHash(hash, podSpecHash);
   }
 
-  private boolean isSameHash(String hash, String desired) {
+  /** Returns whether a pod's hash is this one, or the Go operator's hash of the same spec. */
+  public boolean isSameHash(String hash, String desired) {
     return hash.equals(desired) || adopted.filter(one -> one.makesEqual(hash, desired)).isPresent();
   }
 }

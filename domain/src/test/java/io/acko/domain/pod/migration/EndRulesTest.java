@@ -60,32 +60,17 @@ class EndRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "A, 1899, true, false",
-    "A, 1900, true, true",
-    "B, 101, true, true",
-    "A, 101, false, true"
+    "A, true, ,",
+    "A, true, it has stalled, it has stalled",
+    "B, true, , the migration has ended",
+    "A, false, it has stalled, the migration has ended"
   })
-  void higherSpeedEndsWithItsMigration(String key, int uptime, boolean migrates, boolean ends) {
-    String end = "restoring 7 168 " + uptime + " 0 A: the migration has ended or its time is up";
+  void higherSpeedEndsWithItsMigrationOrAnObjection(
+      String key, boolean migrates, @Nullable String objection, @Nullable String reason) {
+    ClusterStatistics cluster = cluster(3, key, 86_400, migrates);
 
-    assertThat(describe(EndRules.whileFast(FAST, cluster(3, key, uptime, migrates))))
-        .isEqualTo(ends ? end : "nothing");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "objects=5, false",
-    "file[0].write_q=0;defrag_q=50, false",
-    "file[0].write_q=1, false",
-    "file[0].write_q=2, true",
-    "file[0].write_q=0;file[1].write_q=10;objects=5, true",
-    "device[0].write_q=0;device[0].shadow_write_q=9, true"
-  })
-  void grownWriteQueueSlowsDownAllNodes(String statistics, boolean ends) {
-    String end = "slow down; restoring 7 168 101 0 A: the write queue of namespace a has grown";
-
-    assertThat(describe(EndRules.forWriteQueue(FAST, cluster(3, "A", 101, true), "a", statistics)))
-        .isEqualTo(ends ? end : "nothing");
+    assertThat(describe(EndRules.whileFast(FAST, cluster, Optional.ofNullable(objection))))
+        .isEqualTo(reason == null ? "nothing" : "restoring 7 168 86400 0 A: " + reason);
   }
 
   @Test

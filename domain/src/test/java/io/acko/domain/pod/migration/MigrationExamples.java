@@ -21,7 +21,8 @@ final class MigrationExamples {
   }
 
   static ClusterStatistics cluster(int size, String key, int uptime, boolean migrates) {
-    return new ClusterStatistics(size, key, Duration.ofSeconds(uptime), migrates);
+    return new ClusterStatistics(
+        size, key, Duration.ofSeconds(uptime), migrates, SpeedRules.MIN_RECORDS);
   }
 
   /** Returns the actions as one line, with each state as the state file has it. */
@@ -40,7 +41,6 @@ final class MigrationExamples {
       case MigrationAction.SetSleep(long sleep) -> "sleep " + sleep;
       case MigrationAction.UndoChanges() -> "undo";
       case MigrationAction.ReplaceLimit(long from, long to) -> "limit " + from + ">" + to;
-      case MigrationAction.SlowDownPeers() -> "slow down";
       case MigrationAction.Log _ -> "log";
     };
   }

@@ -2,6 +2,7 @@ package io.acko.domain.pod.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.domain.aerospike.info.MigrationRequest;
 import io.acko.domain.pod.InfoReply;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,7 +25,7 @@ class MigrationFactsTest {
   @CsvSource({"0, false", "1, true"})
   void readsTheCluster(String remaining, boolean migrates) {
     assertThat(ClusterStatistics.in(reply(STATISTICS + remaining)))
-        .contains(new ClusterStatistics(3, "A0", Duration.ofSeconds(90), migrates));
+        .contains(new ClusterStatistics(3, "A0", Duration.ofSeconds(90), migrates, 0));
   }
 
   @ParameterizedTest
@@ -45,7 +46,12 @@ class MigrationFactsTest {
   @ParameterizedTest
   @CsvSource({"4, false", "161, false", "162, true", "168, true", "169, false"})
   void recognizesAHigherSpeed(int limit, boolean requestsSpeed) {
-    assertThat(new ServiceSettings(limit, 1).requestsSpeed()).isEqualTo(requestsSpeed);
+    assertThat(
+            new ServiceSettings(limit, 1)
+                .request()
+                .filter(MigrationRequest::raisesSpeed)
+                .isPresent())
+        .isEqualTo(requestsSpeed);
   }
 
   @Test

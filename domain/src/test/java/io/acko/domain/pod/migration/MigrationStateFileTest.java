@@ -77,7 +77,8 @@ class MigrationStateFileTest {
     ChangedSettings fast = ChangedSettings.NONE.with(SLEEP, 50, 0).with(THREADS, 0, 8);
 
     assertThat(fast.with(THREADS, 8, 3).all())
-        .containsExactly(new Change(SLEEP, 50, 0), new Change(THREADS, 0, 3));
+        .containsExactly(
+            new Change(SLEEP, 50, 0), new Change(THREADS, 0, 8), new Change(THREADS, 0, 3));
     assertThat(fast.with(THREADS, 5, 3).all())
         .containsExactly(new Change(SLEEP, 50, 0), new Change(THREADS, 5, 3));
   }

@@ -42,8 +42,12 @@ class RequestRulesTest {
       textBlock =
           """
           # state              | limit | threads | actions
-          idle 1 1 5 2 0       | 162 | 1 | threads 2; sleep 0; fast 1 162 90 2 B; log
-          fast 7 163 5 0 A     | 168 | 3 | threads 8; sleep 0; fast 7 168 90 0 B; log
+          idle 4 4 5 2 0       | 163 | 1 | fast 4 163 90 2 B
+          idle 4 4 5 2 B       | 163 | 1 | limit 163>4
+          idle 4 4 5 2 0       | 163 | 2 | limit 163>4
+          idle 7 7 5 2 0       | 163 | 1 | limit 163>7
+          away 4 0 5 3 0       | 163 | 1 | limit 163>0
+          fast 4 163 5 0 A     | 168 | 1 | limit 168>163
           fast 7 168 5 0 A     | 168 | 8 | nothing
           idle 0 0 5 0 0       | 163 | 1 | limit 163>0
           idle 7 7 5 0 0       | 163 | 0 | limit 163>7

@@ -12,18 +12,28 @@ import java.util.stream.Collectors;
 
 /** A server whose cluster and clock a test sets. */
 final class AgentNode {
+  private final String id;
   private final Map<String, Integer> config = new TreeMap<>();
   private Statistics statistics = new Statistics(3, "A", false, Duration.ofHours(1));
   private int writeQueue;
+  private long received;
   private int writesUntilFailure = Integer.MAX_VALUE;
 
   record Statistics(int size, String key, boolean migrates, Duration uptime) {}
 
   /** No value is a default, so restoring a default fails. */
-  AgentNode() {
+  AgentNode(String id) {
+    this.id = id;
     set(LIMIT, 7);
     set(THREADS, 3);
     namespaces().forEach(name -> set(MigrationSetting.sleepOf(name), 50));
+  }
+
+  /** Gives the server the settings with which its agent raises the speed. */
+  synchronized void useDefaults() {
+    set(LIMIT, 4);
+    set(THREADS, 1);
+    namespaces().forEach(name -> set(MigrationSetting.sleepOf(name), 1));
   }
 
   synchronized int get(MigrationSetting setting) {
@@ -95,7 +105,7 @@ final class AgentNode {
       case "get-config" -> getConfig(argument);
       case "set-config" -> setConfig(argument);
       case "statistics" ->
-          "cluster_size=%d;cluster_key=%s;uptime=%d;migrate_partitions_remaining=%d"
+          "cluster_size=%d;cluster_key=%s;uptime=%d;migrate_partitions_remaining=%d;objects=50000"
               .formatted(
                   statistics.size(),
                   statistics.key(),
@@ -103,7 +113,9 @@ final class AgentNode {
                   isStable() ? 0 : 900);
       case "cluster-stable" -> isStable() ? statistics.key() : "ERROR:7:unstable cluster";
       case "namespaces" -> String.join(";", namespaces());
-      case "namespace/a" -> "objects=5";
+      case "node" -> id;
+      case "latencies" -> "";
+      case "namespace/a" -> "objects=5;migrate_record_receives=" + ++received;
       case "namespace/b" -> "objects=5;storage-engine.file[0].write_q=" + writeQueue;
       default -> "ERROR:4:unrecognized command";
     };

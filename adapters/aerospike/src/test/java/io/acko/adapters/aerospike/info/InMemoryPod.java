@@ -188,4 +188,8 @@ final class InMemoryPod implements TextFiles, PodNetwork, PodClock {
   public Duration elapsed() {
     return elapsed;
   }
+
+  void advance(Duration time) {
+    elapsed = elapsed.plus(time);
+  }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.acko.application.pod.PodTask;
 import io.acko.application.pod.migration.ControlMigrations;
 import io.acko.domain.aerospike.info.MigrationRequest;
-import io.acko.domain.pod.PodPaths;
 import io.acko.domain.pod.migration.HoldDeadline;
 import io.acko.domain.pod.migration.MigrationTimes;
 import java.time.Duration;
@@ -21,9 +20,10 @@ import org.junit.jupiter.params.provider.EnumSource;
  * action is a change of the state file or of a setting.
  */
 class KilledMigrationAgentTest {
-  private static final String OWN = "7/3/50";
-  private static final String HELD = "0/0/50";
-  private static final String FAST = "168/8/0";
+  private static final String OWN = "4/1/1";
+  private static final String HELD = "0/0/1";
+  private static final String FAST = "163/1/1";
+  private static final String FASTER = "163/2/0";
   private static final int NEVER = Integer.MAX_VALUE;
 
   /** Something that happens to the server, and its settings once an agent has reacted. */
@@ -31,9 +31,9 @@ class KilledMigrationAgentTest {
 
   private static final Event HOLD = request(MigrationRequest.holdUntil(3), HELD);
   private static final Event POD_LEAVES = migration(2, "B", HELD);
-  private static final Event POD_RETURNS = migration(3, "C", OWN);
-  private static final Event MIGRATION = migration(2, "B", OWN);
-  private static final Event SPEED = request(MigrationRequest.FASTEST, FAST);
+  private static final Event POD_RETURNS = new Event(node -> node.cluster(3, "C", false), OWN);
+  private static final Event MIGRATION = migration(1, "B", FAST);
+  private static final Event SPEED = new Event(_ -> {}, FASTER);
 
   private static Event request(MigrationRequest request, String settings) {
     return new Event(node -> node.set(LIMIT, request.value()), settings);
@@ -52,11 +52,10 @@ class KilledMigrationAgentTest {
     POD_RESTARTS(HOLD, POD_LEAVES, POD_RETURNS),
     HOLD_IS_RENEWED(HOLD, HOLD, POD_LEAVES, POD_RETURNS),
     NO_POD_LEAVES(HOLD, after(MigrationTimes.DEPARTURE_TIMEOUT)),
-    DEADLINE_PASSES(HOLD, POD_LEAVES, after(Duration.ofMinutes(5))),
-    MIGRATION_ENDS(MIGRATION, SPEED, new Event(node -> node.cluster(2, "B", false), OWN)),
-    SPEED_TIMES_OUT(MIGRATION, SPEED, after(MigrationTimes.MAX_SPEED_TIME)),
+    DEADLINE_PASSES(HOLD, POD_LEAVES, after(Duration.ofMinutes(5)), POD_RETURNS),
+    MIGRATION_ENDS(MIGRATION, SPEED, new Event(node -> node.cluster(1, "B", false), OWN)),
     END_IS_REQUESTED(MIGRATION, SPEED, request(MigrationRequest.RESTORE, OWN)),
-    WRITE_QUEUE_GROWS(MIGRATION, SPEED, new Event(node -> node.writeQueue(2), OWN)),
+    WRITE_QUEUE_GROWS(MIGRATION, SPEED, new Event(node -> node.writeQueue(2), FAST), POD_RETURNS),
     HOLD_REPLACES_SPEED(MIGRATION, SPEED, HOLD, POD_RETURNS);
 
     @SuppressWarnings("ImmutableEnumChecker") // Nothing changes the list or its events.
@@ -75,6 +74,9 @@ class KilledMigrationAgentTest {
           for (Event event : course.events) {
             event.change().accept(run.node);
             run.settle();
+            if (event.equals(SPEED)) {
+              run.awaitSpeed();
+            }
             assertThat(run.node.settings()).as("%s", run).isEqualTo(event.settings());
           }
         });
@@ -88,7 +90,7 @@ class KilledMigrationAgentTest {
         run -> {
           for (Event event : course.events) {
             event.change().accept(run.node);
-            if (run.kills == 0) {
+            for (int step = 0; run.kills == 0 && step < (event.equals(SPEED) ? 2 : 1); step++) {
               run.step();
             }
           }
@@ -108,7 +110,7 @@ class KilledMigrationAgentTest {
           HOLD.change().accept(run.node);
           run.step();
           if (run.node.get(LIMIT) != 0) {
-            run.node.set(LIMIT, 7);
+            run.node.set(LIMIT, 4);
           }
           run.settle();
           run.node.advance(MigrationTimes.DEPARTURE_TIMEOUT);
@@ -139,7 +141,7 @@ class KilledMigrationAgentTest {
 
   /** A server whose first two agents are each killed after a number of actions. */
   private static final class Run {
-    private final AgentNode node = new AgentNode();
+    private final AgentNode node = new AgentNode("A0");
     private final InMemoryPod pod = new InMemoryPod("demo-0-0", node::respond);
     private final int first;
     private final int second;
@@ -149,7 +151,7 @@ class KilledMigrationAgentTest {
     Run(int first, int second) {
       this.first = first;
       this.second = second;
-      pod.files.put(PodPaths.OWN_CONF, "service {\n migrate-max-num-incoming 7\n}\n");
+      node.useDefaults();
       pod.files.put(HoldDeadline.ANNOTATION_FILE, "300");
       pod.killAfter(first);
       agent = new ControlMigrations(pod.ports());
@@ -157,6 +159,7 @@ class KilledMigrationAgentTest {
 
     /** Returns false if the agent was killed during the step. */
     boolean step() {
+      pod.advance(Duration.ofSeconds(1));
       try {
         agent.step();
         return true;
@@ -164,6 +167,13 @@ class KilledMigrationAgentTest {
         pod.killAfter(++kills == 1 ? second : NEVER);
         agent = new ControlMigrations(pod.ports());
         return false;
+      }
+    }
+
+    /** Each new agent begins at the default speed, and needs three steps to reach two threads. */
+    void awaitSpeed() {
+      for (int step = 0; step < 9 && !node.settings().equals(FASTER); step++) {
+        settle();
       }
     }
 

@@ -42,20 +42,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs one table of cases on the use cases that hold and speed up migrations. */
 class MigrationAgentTest {
   private static final String STATE_FILE = "/etc/aerospike/demo-0-0.migrations";
-  private static final Map<String, String> SETTINGS = Map.of("own", "7/3/50", "held", "0/0/50");
+  private static final Map<String, String> SETTINGS =
+      Map.of("own", "7/3/50", "held", "0/0/50", "default", "4/1/1");
   private static final Map<String, MigrationRequest> REQUESTS =
-      Map.of(
-          "RESTORE",
-          MigrationRequest.RESTORE,
-          "FASTER",
-          MigrationRequest.FASTER,
-          "FASTEST",
-          MigrationRequest.FASTEST);
+      Map.of("RESTORE", MigrationRequest.RESTORE, "FASTER", MigrationRequest.FASTER);
 
   /** The agent runs beside {@code node}, and the hook beside {@code leaving}. */
   abstract static class Contract {
-    final AgentNode node = new AgentNode();
-    final AgentNode leaving = new AgentNode();
+    final AgentNode node = new AgentNode("A0");
+    final AgentNode leaving = new AgentNode("A1");
     boolean hasAgent = true;
     volatile UnaryOperator<String> forgery = UnaryOperator.identity();
 
@@ -118,18 +113,6 @@ class MigrationAgentTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {2, 10})
-    void growingWriteQueueSlowsDownTheSendersToo(int blocks) throws Exception {
-      leaving.set(LIMIT, MigrationRequest.FASTEST.value());
-      run("fast");
-
-      node.writeQueue(blocks);
-
-      run("after 1; is own");
-      awaitThat(() -> leaving.get(LIMIT) == MigrationRequest.RESTORE.value());
-    }
-
-    @ParameterizedTest
     @ValueSource(strings = {MigrationRequest.THREADS, "cluster_size", "cluster_key", "uptime"})
     void malformedResponseEndsNoHold(String field) throws Exception {
       run("away");
@@ -144,18 +127,18 @@ class MigrationAgentTest {
     @Test
     void writesTheStateFileInTheStoredFormat() throws Exception {
       run("fast");
-      assertThat(readStateFile()).startsWith("fast 7 168 3600 0 B\n").endsWith("\n");
+      assertThat(readStateFile()).startsWith("fast 4 163 3600 0 B\n").endsWith("\n");
       assertThat(readStateFile().lines().skip(1))
           .containsExactlyInAnyOrder(
-              "service;migrate-threads 3 8",
-              "namespace;namespace=a;migrate-sleep 50 0",
-              "namespace;namespace=b;migrate-sleep 50 0");
+              "service;migrate-threads 1 1",
+              "namespace;namespace=a;migrate-sleep 1 1",
+              "namespace;namespace=b;migrate-sleep 1 1");
 
       run("migrating 2 B; hold 3; after 5");
-      assertThat(readStateFile()).isEqualTo("away 7 0 3600 3 B\nservice;migrate-threads 3 0\n");
+      assertThat(readStateFile()).isEqualTo("away 4 0 3600 3 B\nservice;migrate-threads 1 0\n");
 
-      run("migrating 3 C");
-      assertThat(readStateFile()).isEqualTo("idle 7 7 3605 3 B\n");
+      run("stable 3 C");
+      assertThat(readStateFile()).isEqualTo("idle 4 4 3605 3 B\n");
     }
 
     @ParameterizedTest
@@ -166,19 +149,6 @@ class MigrationAgentTest {
       hasAgent = true;
 
       run("kill; is " + settings);
-    }
-
-    /**
-     * A known fault: the state file has the second speed, and the server still has the first one.
-     * The next agent takes the first speed's threads for the server's own.
-     */
-    @Test
-    void losesTheOwnThreadsIfItIsKilledBetweenTwoSpeeds() throws Exception {
-      run("fast; noAgent; request FASTER");
-      writeStateFile(readStateFile().replace("migrate-threads 3 8", "migrate-threads 3 3"));
-      hasAgent = true;
-
-      run("kill; is 163/3/0; stable 3 B; is 7/8/50");
     }
 
     void run(String steps) throws Exception {
@@ -212,7 +182,8 @@ class MigrationAgentTest {
             node.set(LIMIT, MigrationRequest.holdUntil(Integer.parseInt(argument)).value());
         case "request" -> node.set(LIMIT, Objects.requireNonNull(REQUESTS.get(argument)).value());
         case "away" -> run("hold 3; after 20; migrating 2 B; is held");
-        case "fast" -> run("migrating 3 B; request FASTEST; is 168/8/0");
+        case "defaults" -> node.useDefaults();
+        case "fast" -> run("defaults; migrating 2 B; is 163/1/1");
         case "kill" -> kill();
         case "noAgent" -> {
           hasAgent = false;
@@ -315,10 +286,50 @@ class MigrationAgentTest {
     }
 
     @Test
+    void writeQueueOfAnotherMemberEndsTheHigherSpeedOfItsSender() throws Exception {
+      run("fast");
+      letSecondsPass(2);
+      run("is 163/2/0");
+
+      leaving.writeQueue(2);
+
+      run("after 0; is 163/1/1; stable 2 B; is default");
+      assertThat(pod.log)
+          .contains(
+              "aerospike-migrations: migrating with 1 thread, because a write queue has grown");
+      assertThat(pod.openConnections).isOne();
+    }
+
+    @Test
+    void speedStaysWhileAMemberIsUnknown() throws Exception {
+      run("defaults; migrating 3 B");
+
+      letSecondsPass(60);
+
+      run("is 163/1/1");
+    }
+
+    @Test
+    void configMapCanForbidAHigherSpeed() throws Exception {
+      run("fast");
+
+      pod.files.put(PodPaths.inConfigMap(StartupFiles.MIGRATION_SPEED), "Unchanged");
+
+      run("after 0; is default; migrating 3 C; is default");
+    }
+
+    private void letSecondsPass(int seconds) {
+      for (int second = 0; second < seconds; second++) {
+        pod.advance(Duration.ofSeconds(1));
+        letAgentAct();
+      }
+    }
+
+    @Test
     void fullDiskDoesNotStopTheAgent() throws Exception {
       pod.isDiskFull = true;
 
-      run("away; migrating 3 C; is own; fast; stable 3 B; is own");
+      run("away; migrating 3 C; is own; fast; stable 2 B; is default");
     }
 
     @Test

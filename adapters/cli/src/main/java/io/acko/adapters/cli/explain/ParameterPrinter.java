@@ -148,7 +148,7 @@ final class ParameterPrinter {
         + (parameter.is(ParameterFlag.UNANIMOUS)
             ? ", on all nodes before any other step, because different values stall migrations"
             : "")
-        + "; without spec.enableDynamicConfigUpdate: true it causes a rolling restart";
+        + "; if spec.enableDynamicConfigUpdate is off, it causes a rolling restart";
   }
 
   private static List<String> notes(ConfigParameter parameter) {

@@ -30,6 +30,18 @@ final class ForecastPrinter {
     this.preview = preview;
   }
 
+  void printMovedData(TextWriter writer) {
+    preview
+        .forecast()
+        .moved()
+        .filter(moved -> moved.records() >= 1)
+        .ifPresent(
+            moved -> {
+              writer.section("migrations");
+              writer.text("  ", "the change moves about " + moved.text() + " between the pods");
+            });
+  }
+
   void printSteps(TextWriter writer) {
     switch (preview.forecast().steps()) {
       case Reading.Unknown<List<Assessment>>(String why) -> {

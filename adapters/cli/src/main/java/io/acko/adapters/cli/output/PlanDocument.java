@@ -67,6 +67,12 @@ public final class PlanDocument {
                     .steps()
                     .known()
                     .map(_ -> JsonValue.of(!forecast.stoppingWrites().isEmpty())))
+            .put(
+                "movedBytes",
+                forecast.moved().map(moved -> JsonValue.of(Math.round(moved.bytes()))))
+            .put(
+                "movedRecords",
+                forecast.moved().map(moved -> JsonValue.of(Math.round(moved.records()))))
             .put("holds", array(forecast.holds(), PlanDocument::hold))
             .put(
                 "forecast", forecast.steps().known().map(steps -> array(steps, PlanDocument::step)))

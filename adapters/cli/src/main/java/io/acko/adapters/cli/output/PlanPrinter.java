@@ -90,6 +90,7 @@ public final class PlanPrinter {
   /** Prints the forecast, the risks and the waits. */
   public void printConclusion(TextWriter writer) {
     ForecastPrinter forecast = new ForecastPrinter(preview);
+    forecast.printMovedData(writer);
     forecast.printHolds(writer);
     forecast.printSteps(writer);
     risks(writer);
@@ -268,6 +269,7 @@ public final class PlanPrinter {
               : "record the settings that pod " + pod + " gets at each start of its server";
       case WriteStep.Annotate(var target, String annotation, String value, _) ->
           "annotate " + target + ": " + annotation + "=" + value;
+      case WriteStep.ResizePod resize -> "resize pod " + resize.pod();
       case WriteStep.MergeMetadata patch ->
           "update the labels and annotations of " + patch.target();
       case WriteStep.SetReadinessGate(String pod, boolean holds, _, _, _, _) ->

@@ -71,7 +71,7 @@ record PodImpactPrinter(ChangePreview preview) {
       writer.line(
           sent
               ? "  commands sent to each running Aerospike node, in order"
-              : ConfigUpdate.isDynamic(change) && !preview.desired().enableDynamicConfigUpdate()
+              : ConfigUpdate.isDynamic(change) && !isEnabled(preview)
                   ? "  with spec.enableDynamicConfigUpdate: true, these commands would replace "
                       + "the restart"
                   : "  these changes are dynamic, but they are applied with the restart");
@@ -110,5 +110,9 @@ record PodImpactPrinter(ChangePreview preview) {
       case RESTART -> "restart";
       case REMOVE -> "REMOVED";
     };
+  }
+
+  private static boolean isEnabled(ChangePreview preview) {
+    return preview.desired().updatesDynamically(preview.next().observed().names().defaults());
   }
 }

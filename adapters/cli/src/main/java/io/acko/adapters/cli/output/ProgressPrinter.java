@@ -48,7 +48,7 @@ public final class ProgressPrinter {
     Optional<ChangeProgress> progress = status.progress();
     show(
         elapsed,
-        progress.filter(_ -> terminal).map(one -> bar(one.fraction()) + " ").orElse("")
+        progress.filter(_ -> terminal).map(one -> bar(one.percentDone() / 100.0) + " ").orElse("")
             + progress.map(one -> one.summary() + "  ").orElse("")
             + status
                 .phase()

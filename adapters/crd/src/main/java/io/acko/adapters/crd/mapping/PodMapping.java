@@ -12,6 +12,7 @@ import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.ObservedVolumeInit;
 import io.acko.domain.observation.PodProblem;
+import io.acko.domain.observation.PodSize;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ResourceVersion;
 import io.acko.domain.spec.Uid;
@@ -49,11 +50,13 @@ public final class PodMapping {
   private final JsonObject server;
 
   private final Optional<Matcher> initReport;
+  private final PodSize size;
 
   private PodMapping(JsonObject pod) {
     metadata = pod.map("metadata");
     spec = pod.map("spec");
     status = pod.map("status");
+    size = PodSize.read(pod);
     server = named(spec, "containers", ObjectNames.SERVER_CONTAINER).orElse(JsonObject.EMPTY);
     initReport =
         messageOfSuccess(ObjectNames.INIT_CONTAINER)
@@ -88,7 +91,8 @@ public final class PodMapping {
         refill(),
         annotation(ObjectNames.MIGRATION_HOLD).map(ObservedPod::parseHold),
         created,
-        metadata.map("labels").texts());
+        metadata.map("labels").texts(),
+        size);
   }
 
   private int rack() {

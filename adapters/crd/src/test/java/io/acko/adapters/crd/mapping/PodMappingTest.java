@@ -3,9 +3,11 @@ package io.acko.adapters.crd.mapping;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.Doc;
+import io.acko.domain.observation.ContainerSize;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ObservedVolumeInit;
 import io.acko.domain.observation.PodProblem;
+import io.acko.domain.observation.PodSize;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.ResourceVersion;
@@ -18,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,7 +121,15 @@ class PodMappingTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                Map.of("acko.io/rack", "2", "controller-revision-hash", "db-2-abc")));
+                Map.of("acko.io/rack", "2", "controller-revision-hash", "db-2-abc"),
+                new PodSize(
+                    "",
+                    Map.of("aerospike-server", ContainerSize.NONE),
+                    Map.of(),
+                    Set.of(),
+                    false,
+                    Optional.empty(),
+                    Optional.empty())));
   }
 
   @Test

@@ -165,6 +165,7 @@ final class RandomStatusGenerator {
         count(),
         count(),
         count(),
+        count(),
         maybe(() -> (long) count()),
         maybe(() -> Duration.ofSeconds(count())),
         maybe(this::time),

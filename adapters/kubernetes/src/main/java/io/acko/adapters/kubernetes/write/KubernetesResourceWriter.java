@@ -74,6 +74,7 @@ public final class KubernetesResourceWriter implements ResourceWriter {
             annotate(owner, step, Map.of(annotation, value), seen);
         case WriteStep.MergeMetadata(_, var metadata, var seen) ->
             merge(owner, step, JsonObject.of("metadata", metadata.overlaidBy(preconditions(seen))));
+        case WriteStep.ResizePod resize -> resize(owner, resize);
         case WriteStep.SetReadinessGate gate -> setReadinessGate(owner, gate);
         case WriteStep.RestartPod(var pod, var seen, _, WriteStep.RemovalMethod method) ->
             switch (method) {
@@ -278,6 +279,15 @@ public final class KubernetesResourceWriter implements ResourceWriter {
     ApiPath path =
         ApiPath.pod(owner.key(), gate.pod()).below("status").with("fieldManager", fieldManager);
     return unlessGone(gate, api.patch(path, ContentType.STRATEGIC_PATCH, patch));
+  }
+
+  /** A 404 stays a failure, because an API server before 1.32 lacks the subresource. */
+  private StepOutcome resize(ClusterResource owner, WriteStep.ResizePod step) {
+    JsonObject patch =
+        JsonObject.of("metadata", preconditions(step.precondition())).with("spec", step.spec());
+    ApiPath path =
+        ApiPath.pod(owner.key(), step.pod()).below("resize").with("fieldManager", fieldManager);
+    return mapper.outcome(api.patch(path, ContentType.STRATEGIC_PATCH, patch));
   }
 
   /** Returns the metadata that makes a merge patch conditional. */

@@ -45,7 +45,7 @@ enum ErrorReasonLabel {
 
   private static ErrorReasonLabel of(WriteStep step) {
     return switch (step) {
-      case WriteStep.RestartPod _, WriteStep.RecordSettings _ -> RESTART;
+      case WriteStep.RestartPod _, WriteStep.ResizePod _, WriteStep.RecordSettings _ -> RESTART;
       case WriteStep.SendInfoCommands _ -> OPERATIONS;
       case WriteStep.Apply _,
           WriteStep.PatchMetadata _,

@@ -95,6 +95,7 @@ public record ReconcileSummary(
       case WriteStep.Delete _ -> "delete";
       case WriteStep.Scale _ -> "scale";
       case WriteStep.RestartPod _ -> "restart";
+      case WriteStep.ResizePod _ -> "resize";
       case WriteStep.RecordSettings _ -> "record-settings";
       case WriteStep.Annotate _, WriteStep.MergeMetadata _ -> "annotate";
       case WriteStep.SetReadinessGate _ -> "set-readiness-gate";

@@ -26,6 +26,7 @@ final class Kubelet implements StoreChange.Listener {
   private static final Duration JOIN_PROBE_PERIOD = Duration.ofSeconds(2);
   private static final Duration NODE_GRACE_PERIOD = Duration.ofSeconds(40);
   private static final Duration ADMISSION_TIME = Duration.ofSeconds(1);
+  private static final Duration RESIZE_TIME = Duration.ofSeconds(2);
   private static final Duration INIT_POLL_INTERVAL = Duration.ofSeconds(2);
 
   /** A server stops by itself, so it does not use up a grace period of hours. */
@@ -111,6 +112,9 @@ final class Kubelet implements StoreChange.Listener {
       return;
     }
     StoredObject pod = change.after();
+    if (pod.pod().resize().isPresent() && !pod.spec().equals(change.before().spec())) {
+      engine.after(RESIZE_TIME, () -> resize(pod));
+    }
     if (change.kind() == StoreChange.Kind.DELETED) {
       begun.remove(pod.uid().text());
       crashWaits.remove(pod.uid().text());
@@ -129,6 +133,25 @@ final class Kubelet implements StoreChange.Listener {
     } else if (isGateClosed(pod) != isGateClosed(change.before())) {
       engine.after(JOIN_PROBE_PERIOD, () -> probe(pod, pod.pod().address()));
     }
+  }
+
+  /** Carries out a resize, or tries again later if the Kubernetes node is full or has failed. */
+  private void resize(StoredObject seen) {
+    living(seen)
+        .filter(pod -> pod.pod().resize().isPresent() && pod.spec().equals(seen.spec()))
+        .ifPresent(
+            pod -> {
+              if (ending.contains(pod.uid().text())) {
+                engine.after(PROBE_PERIOD, () -> resize(pod));
+              } else if (PendingResize.needsRoom(pod) && scheduler.isFull(pod.pod().node())) {
+                var deferred =
+                    new PendingResize(PendingResize.inEffect(pod), /* isDeferred= */ true);
+                update(pod, state -> state.withResize(Optional.of(deferred)));
+                engine.after(PROBE_PERIOD, () -> resize(pod));
+              } else {
+                update(pod, state -> state.withResize(Optional.empty()));
+              }
+            });
   }
 
   private void refuse(StoredObject seen) {

@@ -273,6 +273,25 @@ public final class ObjectStore {
     get(key).filter(live -> live.uid().equals(uid)).ifPresent(live -> remove(by, live));
   }
 
+  /** Patches a pod's subresource {@code resize}, which may change the resources of containers. */
+  public WriteResponse resize(
+      StoreWriter by, ObjectKey key, WriteCondition expected, JsonObject patch) {
+    Optional<Rejected> rejection = rejection(key, expected);
+    if (rejection.isPresent()) {
+      return rejection.get();
+    }
+    StoredObject live = get(key).orElseThrow();
+    JsonObject resized = PendingResize.patched(live.written(), patch);
+    PendingResize pending =
+        new PendingResize(PendingResize.inEffect(live), /* isDeferred= */ false);
+    StoredObject base =
+        live.withStatus(live.pod().withResize(Optional.of(pending)), live.version());
+    // Admission compares the pod with itself, so that the new resources are no forbidden update.
+    return validated(
+        new WriteRequest(by, key, Optional.of(live.rewritten(resized, live.version())), resized),
+        next -> replace(by, live, base, next));
+  }
+
   private Optional<Rejected> rejection(ObjectKey key, WriteCondition expected) {
     Optional<StoredObject> live = get(key);
     if (live.isEmpty()) {

@@ -118,6 +118,13 @@ public final class PodSerializer {
               .putText("lastTransitionTime", unreadySince.filter(_ -> !state.nodeUnreachable()))
               .build());
     }
+    if (state.resize().filter(PendingResize::isDeferred).isPresent()) {
+      conditions.add(
+          condition("PodResizePending", /* isTrue= */ true)
+              .put("reason", "Deferred")
+              .put("message", "Node didn't have enough resource")
+              .build());
+    }
     if (state.evicted()) {
       conditions.add(
           condition("DisruptionTarget", /* isTrue= */ true)
@@ -184,7 +191,8 @@ public final class PodSerializer {
     JsonObjectBuilder server =
         container(ObjectNames.SERVER_CONTAINER, state.containersReady())
             .put("containerID", containerId(state.restarts()))
-            .put("restartCount", state.restarts());
+            .put("restartCount", state.restarts())
+            .put("resources", PendingResize.inEffect(pod));
     Optional<String> endedId = Optional.of(containerId(state.terminations() - 1));
     Optional<JsonObject> end = state.lastTermination().map(exit -> terminated(exit, endedId));
     if (state.running()) {

@@ -23,6 +23,7 @@ import java.util.function.Consumer;
  * @param refillReport the termination message of the init container for a refill, which is a
  *     restart with empty storage
  * @param evicted whether the eviction API has set the condition DisruptionTarget
+ * @param resize present while the server runs with other resources than its spec has
  */
 public record PodState(
     String node,
@@ -39,7 +40,8 @@ public record PodState(
     boolean volumesInitialized,
     Optional<String> confReport,
     Optional<String> refillReport,
-    boolean evicted)
+    boolean evicted,
+    Optional<PendingResize> resize)
     implements ObjectStatus {
   /** The waiting reason of a container whose image cannot be pulled. */
   public static final String PULL_FAILED = "ImagePullBackOff";
@@ -106,7 +108,8 @@ public record PodState(
         /* volumesInitialized= */ false,
         Optional.empty(),
         Optional.empty(),
-        /* evicted= */ false);
+        /* evicted= */ false,
+        Optional.empty());
   }
 
   PodState boundTo(String chosen) {
@@ -205,6 +208,10 @@ public record PodState(
     return with(next -> next.refillReport = Optional.of(report));
   }
 
+  PodState withResize(Optional<PendingResize> pending) {
+    return with(next -> next.resize = pending);
+  }
+
   PodState withEviction() {
     return with(next -> next.evicted = true);
   }
@@ -246,6 +253,7 @@ public record PodState(
     Optional<String> confReport = confReport();
     Optional<String> refillReport = refillReport();
     boolean evicted = evicted();
+    Optional<PendingResize> resize = resize();
 
     PodState build() {
       return new PodState(
@@ -263,7 +271,8 @@ public record PodState(
           volumesInitialized,
           confReport,
           refillReport,
-          evicted);
+          evicted,
+          resize);
     }
   }
 }

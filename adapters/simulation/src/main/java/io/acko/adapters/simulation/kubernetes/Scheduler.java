@@ -102,6 +102,11 @@ final class Scheduler implements StoreChange.Listener {
     requeueUnscheduled();
   }
 
+  /** Returns whether the node has no CPU or memory left. */
+  boolean isFull(String host) {
+    return load(host) >= rooms.getOrDefault(host, NodeCapacity.DEFAULT).pods();
+  }
+
   SortedSet<String> schedulableNodes() {
     TreeSet<String> open = new TreeSet<>(nodes);
     open.removeAll(closed);

@@ -83,6 +83,8 @@ final class StoreResourceWriter implements ResourceWriter {
                   JsonObject.of("metadata", metadata),
                   edit(key, seen, pod -> merged(pod, JsonObject.of("metadata", metadata)))),
               superseded(key));
+      case WriteStep.ResizePod resize ->
+          WriteResponseMapper.of(ApiRequest.Verb.WRITE, key, resize(key, resize));
       case WriteStep.SetReadinessGate setGate ->
           ifNotFound(
               WriteResponseMapper.of(ApiRequest.Verb.WRITE_STATUS, key, setGate(key, setGate)),
@@ -189,6 +191,15 @@ final class StoreResourceWriter implements ResourceWriter {
         key,
         expected,
         () -> api.store().edit(StoreWriter.OPERATOR, key, expected, change));
+  }
+
+  private WriteResponse resize(ObjectKey key, WriteStep.ResizePod step) {
+    WriteCondition expected = WriteCondition.of(step.precondition());
+    return api.write(
+        Verb.PATCH,
+        key,
+        expected,
+        () -> api.store().resize(StoreWriter.OPERATOR, key, expected, step.spec()));
   }
 
   private WriteResponse annotate(ObjectKey key, WriteStep.Annotate step) {

@@ -213,6 +213,7 @@ public final class PermanentFailureOracle implements Oracle {
       case WriteStep.MergeMetadata _,
           WriteStep.PatchMetadata _,
           WriteStep.RecordSettings _,
+          WriteStep.ResizePod _,
           WriteStep.Annotate _,
           WriteStep.SetReadinessGate _,
           WriteStep.SendInfoCommands _ ->

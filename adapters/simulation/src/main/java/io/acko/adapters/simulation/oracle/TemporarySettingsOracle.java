@@ -186,8 +186,7 @@ public final class TemporarySettingsOracle implements Oracle, MeshListener {
           MigrationRequest.of(server.migrateMaxIncoming())
                   .filter(MigrationRequest::raisesSpeed)
                   .isPresent()
-              && server.hasMigrationsLeft()
-              && !hasLasted(period, MigrationTimes.MAX_SPEED_TIME);
+              && server.hasMigrationsLeft();
       case EXPECTING ->
           !server.hasMigrationsLeft() && !hasLasted(period, MigrationTimes.DEPARTURE_TIMEOUT);
       case AWAY -> period.holdsForAbsentPod() && !isPastDeadline(period);

@@ -5,6 +5,7 @@ import io.acko.adapters.simulation.aerospike.server.ClusterView;
 import io.acko.adapters.simulation.aerospike.server.Mesh;
 import io.acko.adapters.simulation.aerospike.server.Server;
 import io.acko.adapters.simulation.aerospike.server.StorageUsage;
+import io.acko.domain.pod.migration.SpeedRules;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,6 +28,7 @@ final class IdleAgents {
       boolean isMember,
       boolean isStable,
       boolean hasMigrationsLeft,
+      boolean migratesManyRecords,
       long settings,
       long deleteTimeouts,
       List<Long> freeBlocks) {
@@ -39,6 +41,9 @@ final class IdleAgents {
           view.isMember() && view.hasIntegrity() && view.migrateAllowed(),
           server.isStableMemberOf(view.size()),
           server.hasMigrationsLeft(),
+          server.hasMigrationsLeft()
+              && server.namespaces().stream().mapToLong(data -> data.objects().all()).sum()
+                  >= SpeedRules.MIN_RECORDS,
           server.reconfigurations(),
           server.namespaces().stream().mapToLong(NodeNamespace::deleteTimeouts).sum(),
           server.mayRunOutOfBlocks()

@@ -2,6 +2,7 @@ package io.acko.adapters.simulation.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.acko.adapters.simulation.aerospike.data.WriteQueue;
 import io.acko.adapters.simulation.aerospike.server.MeshListener;
 import io.acko.adapters.simulation.aerospike.server.MeshSettings;
 import io.acko.adapters.simulation.aerospike.server.Server;
@@ -61,8 +62,10 @@ class MigrationHoldScenarioTest {
     cluster.await(() -> servers().getFirst().clusterView().size() == 3);
     cluster.advance(REACTION);
 
+    assertThat(servers())
+        .allMatch(server -> server.migrateThreads() > 0 && server.migrateMaxIncoming() > 0);
+    cluster.await(new TrueClusterHealth(cluster.env())::isHealthy).advance(REACTION);
     cluster.oracles().requireRuntimeConfig(cluster.env());
-    cluster.await(new TrueClusterHealth(cluster.env())::isHealthy);
     assertUnharmed();
   }
 
@@ -80,16 +83,16 @@ class MigrationHoldScenarioTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"Auto,3", "Fast,8", "Unchanged,0"})
+  @CsvSource({"Auto,2,8", "Fast,6,8", "Unchanged,0,0"})
   @Tag("full")
-  void upgradeWithRoomOnlyChangesTheSpeed(String speed, int threadsSet) {
+  void upgradeWithRoomOnlyChangesTheSpeed(String speed, int least, int most) {
     spec.migrationSpeed(speed);
     startFilledTo(30);
 
     apply(() -> spec.image(IMAGE));
 
     assertThat(holds).isZero();
-    assertThat(mostThreads).isEqualTo(threadsSet);
+    assertThat(mostThreads).isBetween(least, most);
     assertUnharmed();
   }
 
@@ -123,24 +126,41 @@ class MigrationHoldScenarioTest {
 
   @Test
   @Tag("full")
-  void operatorTakesBackADelayedRequestThatRaisedTheUsersSpeed() {
+  void delayedRequestDoesNotRaiseTheUsersSpeed() {
     spec.serviceParameter(MigrationRequest.THREADS, 2);
     startFilledTo(30);
     assertThat(evict()).isTrue();
     cluster.await(() -> servers().stream().allMatch(Server::hasMigrationsLeft));
 
-    // A running operator can take the request back before the agents have read it.
-    cluster.expectViolations("TemporarySettingsOracle").stopOperator();
-    send(MigrationRequest.FASTEST);
-    assertThat(servers()).allMatch(server -> server.migrateThreads() == 8);
-
-    cluster.startOperator().advance(REACTION);
+    cluster.stopOperator();
+    send(MigrationRequest.FASTER);
 
     assertThat(servers()).anyMatch(Server::hasMigrationsLeft);
     assertThat(servers())
         .allMatch(server -> server.migrateThreads() == 2 && server.migrateMaxIncoming() == 4);
-    assertThat(cluster.oracles().violations().all())
-        .allMatch(one -> one.message().startsWith("the user's migrate-threads was raised"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Auto", "Fast"})
+  @Tag("full")
+  void fillAfterACrashIsSpedUpWithoutTheOperatorAndSparesASlowDisk(String speed) {
+    spec.pvcs(true).migrationSpeed(speed);
+    startFilledTo(30);
+    cluster.writeRecords(20_000).stopOperator();
+    List<WriteQueue> queues =
+        servers().stream()
+            .map(server -> server.namespaces().getFirst().counters().queue())
+            .toList();
+    queues.forEach(queue -> queue.slowDown(2.5, cluster.env().engine().now().toEpochMilli()));
+
+    cluster.crashPod("demo-0-2").advance(Duration.ofMinutes(10));
+
+    assertThat(mostThreads).isGreaterThan(1);
+    assertThat(queues)
+        .anyMatch(queue -> queue.peak() >= 2)
+        .allMatch(queue -> queue.peak() < WriteQueue.LIMIT);
+    assertThat(servers())
+        .allMatch(server -> server.migrateThreads() == 1 && server.migrateMaxIncoming() == 4);
   }
 
   @ParameterizedTest
@@ -163,7 +183,7 @@ class MigrationHoldScenarioTest {
     cluster.advance(REACTION.multipliedBy(2));
 
     assertThat(servers())
-        .allMatch(server -> server.migrateThreads() == 1 && server.migrateMaxIncoming() == 4);
+        .allMatch(server -> server.migrateThreads() > 0 && server.migrateMaxIncoming() > 0);
     cluster.await(() -> servers().stream().anyMatch(server -> server.stopsWrites("test")));
   }
 

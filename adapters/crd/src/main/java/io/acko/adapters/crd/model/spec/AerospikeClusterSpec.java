@@ -93,7 +93,7 @@ public record AerospikeClusterSpec(
         @Nullable BandwidthSpec bandwidthConfig,
     @JsonPropertyDescription(
             "Apply changes of dynamic parameters to the running Aerospike nodes without a"
-                + " restart. Defaults to false.")
+                + " restart. Defaults to true, unless the spec has a canary or maintenance windows, or the cluster was created before release 0.3.0.")
         @Nullable Boolean enableDynamicConfigUpdate,
     @JsonPropertyDescription(
             "Maximum number of pods to restart at the same time. Defaults to 1. A batch of "

@@ -45,9 +45,8 @@ record LifecycleSpec(
                 + "waits for room instead.")
         @Nullable String maxMigrationHold,
     @JsonPropertyDescription(
-            "The speed of migrations during restarts, drains and scaling. Auto raises the "
-                + "speed, unless an Aerospike namespace has more than 1 GiB on disk, not counting "
-                + "replicas. Fast raises the speed further, for any amount of data. Unchanged "
+            "How fast partitions migrate. With Auto, each pod raises the speed in steps, and lowers it "
+                + "when a disk falls behind or requests become slower. Fast accepts slower requests. Unchanged "
                 + "keeps the configured speed. The speed is never raised if aerospikeConfig sets "
                 + "migrate-threads, migrate-max-num-incoming or migrate-sleep. Defaults to Auto.")
         @SchemaFrom(type = SchemaEnums.MigrationSpeed.class)

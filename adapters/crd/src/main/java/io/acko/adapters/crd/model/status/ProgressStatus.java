@@ -19,6 +19,7 @@ record ProgressStatus(
         int currentPod,
     @JsonPropertyDescription("Number of pods in the change. Zero if only partitions migrate.")
         int totalPods,
+    @JsonPropertyDescription("Finished share of the change, in percent.") int percentDone,
     @JsonPropertyDescription("Partitions left to migrate, summed over all Aerospike nodes.")
         Optional<Long> remainingPartitions,
     @JsonPropertyDescription(
@@ -41,6 +42,7 @@ record ProgressStatus(
         progress.completedPods(),
         progress.currentPod(),
         progress.totalPods(),
+        progress.percentDone(),
         progress.remainingPartitions(),
         progress.timeLeft().map(ProgressStatus::seconds),
         progress.podStartTime(),
@@ -55,6 +57,7 @@ record ProgressStatus(
         completedPods,
         currentPod,
         totalPods,
+        percentDone,
         remainingPartitions,
         secondsLeft.map(Duration::ofSeconds),
         podStartTime,

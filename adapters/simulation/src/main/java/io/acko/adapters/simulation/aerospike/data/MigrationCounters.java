@@ -17,7 +17,14 @@ public final class MigrationCounters {
   long recordsSent;
   long recordsReceived;
 
+  final WriteQueue queue = new WriteQueue();
+
+  public WriteQueue queue() {
+    return queue;
+  }
+
   void restart() {
+    queue.endAll();
     sendInitial = 0;
     sendRemaining = 0;
     sendLead = 0;

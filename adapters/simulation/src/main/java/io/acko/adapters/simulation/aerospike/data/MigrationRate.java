@@ -12,6 +12,9 @@ package io.acko.adapters.simulation.aerospike.data;
 public record MigrationRate(long microsPerPartition, long microsPerRecord) {
   private static final int REAL_PARTITIONS = 4096;
 
+  /** A simulated record stands for many real ones, so its default sleep is longer too. */
+  private static final long SHORTEST_SLEEP_MICROS = 1_000;
+
   /**
    * Returns the measured rate for a simulation with this many partitions. If there are fewer than
    * the real 4,096, each partition takes longer, so that the total time stays the same.
@@ -29,11 +32,15 @@ public record MigrationRate(long microsPerPartition, long microsPerRecord) {
    * Returns the time to migrate one partition. Concurrent threads slow each other down: in
    * measurements, four threads were about three times as fast as one.
    */
-  long micros(int records, long sleepMillis, int busyThreads) {
+  long micros(int records, long sleepMicros, int busyThreads) {
     if (microsPerPartition == 0) {
       return 0;
     }
-    long alone = microsPerPartition + records * (microsPerRecord + 1_000 * sleepMillis);
+    long alone =
+        microsPerPartition
+            + records
+                * (microsPerRecord
+                    + (sleepMicros == 0 ? 0 : Math.max(SHORTEST_SLEEP_MICROS, sleepMicros)));
     return alone + alone * (busyThreads - 1) / 9;
   }
 }

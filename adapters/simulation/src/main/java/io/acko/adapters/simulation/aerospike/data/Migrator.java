@@ -155,6 +155,7 @@ public final class Migrator {
     }
     receiver.receiving++;
     migration.to().counters().receiveActive++;
+    migration.to().counters().queue.begin(migration.from(), time.now());
     time.at(time.now() + duration(migration), () -> finish(migration));
   }
 
@@ -183,6 +184,7 @@ public final class Migrator {
             time.now());
     from.counters().sent(partition.copyOf(from).size());
     to.counters().received(partition.copyOf(from).size());
+    to.counters().queue.end(from, time.now());
     migrationsOf(from.node().id()).sending--;
     migrationsOf(to.node().id()).receiving--;
     if (to == partition.finalMaster()) {

@@ -67,15 +67,18 @@ final class NamespaceReport {
   private final KeyValues settings;
   private final StatisticsTemplate template;
   private final List<String> freeBlockKeys;
+  private final List<String> queueKeys;
 
   NamespaceReport(Server server, NodeNamespace nodeNamespace) {
     this.server = server;
     this.nodeNamespace = nodeNamespace;
     this.settings = server.settings().namespace(nodeNamespace.namespace()).orElseThrow();
     List<String> lines = new StorageStatistics(settings).in(SAMPLE);
-    this.freeBlockKeys = StorageStatistics.freeBlockKeys(lines);
+    this.freeBlockKeys = StorageStatistics.keys(lines, ".free_wblocks");
     Set<String> liveKeys = new TreeSet<>(LIVE);
     liveKeys.addAll(freeBlockKeys);
+    this.queueKeys = StorageStatistics.keys(lines, ".write_q");
+    liveKeys.addAll(queueKeys);
     this.template = new StatisticsTemplate(lines, liveKeys);
   }
 
@@ -85,6 +88,7 @@ final class NamespaceReport {
     cluster(live, now);
     objects(live);
     migrations(live);
+    queueKeys.forEach(key -> live.set(key, nodeNamespace.counters().queue().blocks(now)));
     String budgeted =
         server.setting(nodeNamespace.namespace(), "indexes-memory-budget") > 0
             ? ";indexes_memory_used_pct="

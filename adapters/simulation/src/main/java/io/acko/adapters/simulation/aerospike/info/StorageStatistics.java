@@ -57,11 +57,11 @@ record StorageStatistics(KeyValues settings) {
     }
   }
 
-  /** Returns the keys of the free write blocks. */
-  static List<String> freeBlockKeys(List<String> lines) {
+  /** Returns the keys of one statistic of each file, device or stripe. */
+  static List<String> keys(List<String> lines, String ending) {
     return lines.stream()
         .map(line -> line.substring(0, line.indexOf('=')))
-        .filter(key -> key.endsWith(".free_wblocks"))
+        .filter(key -> key.endsWith(ending))
         .toList();
   }
 }
