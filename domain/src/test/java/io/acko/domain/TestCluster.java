@@ -26,6 +26,7 @@ import io.acko.domain.observation.ObservedRefill;
 import io.acko.domain.observation.ObservedRuntimeConfig;
 import io.acko.domain.observation.ObservedVolumeInit;
 import io.acko.domain.observation.PodProblem;
+import io.acko.domain.observation.PodSize;
 import io.acko.domain.observation.SchedulingFacts;
 import io.acko.domain.observation.SchedulingRoom;
 import io.acko.domain.observation.ServerContainerState;
@@ -110,6 +111,7 @@ public final class TestCluster {
     private String machine = "";
     private String templateHash = "t1";
     private final TreeMap<String, String> settings = new TreeMap<>();
+    private PodSize size = PodSize.UNKNOWN;
     private boolean timesOut;
     private boolean respondsWhileUnready;
     private Optional<FakeInfoResponses> responses;
@@ -143,6 +145,7 @@ public final class TestCluster {
       copy.gated = gated;
       copy.satisfied = satisfied;
       copy.machine = machine;
+      copy.size = size;
       copy.templateHash = templateHash;
       copy.settings.putAll(settings);
       return copy;
@@ -273,6 +276,11 @@ public final class TestCluster {
       return this;
     }
 
+    public Pod sized(PodSize value) {
+      size = value;
+      return this;
+    }
+
     public Pod createdAt(Instant time) {
       creationTime = Optional.of(time);
       return this;
@@ -378,6 +386,7 @@ public final class TestCluster {
           .refill(refill)
           .migrationHold(migrationHold)
           .creationTime(creationTime)
+          .size(size)
           .build();
     }
 

@@ -10,8 +10,10 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.observation.AppliedSettings;
 import io.acko.domain.observation.ClusterResource;
+import io.acko.domain.observation.ContainerSize;
 import io.acko.domain.observation.ObservedObject;
 import io.acko.domain.observation.PodAdmission;
+import io.acko.domain.observation.ResizeNote;
 import io.acko.domain.plan.Manifest;
 import io.acko.domain.plan.MetadataPatch;
 import io.acko.domain.plan.StepOutcome;
@@ -645,6 +647,23 @@ public abstract class ResourceWriterContract {
     superseded(writer().write(owner, recordSettings("demo-9-9", gone)));
 
     assertThat(annotations(owner, pod)).doesNotContainKey(ObjectNames.DYNAMIC_CONFIG_RUN_ID);
+  }
+
+  @Test
+  void resizeRequiresTheObservedPod() {
+    ClusterResource owner = environment().createCluster();
+    String pod = owner.names().pod(0, 0);
+    WritePrecondition outdated =
+        new WritePrecondition(pod(owner, pod).uid(), new ResourceVersion("1"));
+    ContainerSize size = ContainerSize.read(JsonObject.of("requests", JsonObject.of("cpu", "1")));
+    ResizeNote note = new ResizeNote("hash", Instant.EPOCH, 1, Optional.empty());
+
+    superseded(
+        writer()
+            .write(
+                owner,
+                new WriteStep.ResizePod(
+                    pod, Map.of(ObjectNames.SERVER_CONTAINER, size), note, outdated)));
   }
 
   @Test

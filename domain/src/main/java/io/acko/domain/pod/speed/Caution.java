@@ -30,9 +30,11 @@ record Caution(Duration pause, boolean keepsSleep, Duration toleratedLatency) {
     return new Caution(longer, keepsSleep || isOfDisk, toleratedLatency);
   }
 
-  /** Requests that are slow at the default speed too are no reason to stay at that speed. */
-  Caution withDefaultLatency(Duration latency) {
-    return new Caution(
-        pause, keepsSleep, Collections.max(List.of(HARMLESS_LATENCY, latency.multipliedBy(2))));
+  /**
+   * Requests that are as slow with one thread are no reason to stay with it. A latency is a power
+   * of two, so an equal one is less than twice as high.
+   */
+  Caution withLatencyOfOneThread(Duration latency) {
+    return new Caution(pause, keepsSleep, Collections.max(List.of(HARMLESS_LATENCY, latency)));
   }
 }

@@ -11,7 +11,8 @@ import java.util.Optional;
  *
  * <ul>
  *   <li>A write queue, a timeout, stop-writes or a silent member brings the default speed back.
- *   <li>A latency that has doubled, or records that arrive too fast for a queue, cost one step.
+ *   <li>A latency that more threads have raised, or records that arrive too fast for a queue, cost
+ *       one step.
  * </ul>
  *
  * <p>The agents need no agreement, because each of them reads the same members.
@@ -93,8 +94,8 @@ public final class SpeedSteps {
     Times noted = new Times(times.changed(), times.nextRaise(), progressed);
     boolean showsSpeed = sparesLatency && load.time().minus(times.changed()).compareTo(REVIEW) >= 0;
     Caution learned =
-        showsSpeed && speed.equals(Speed.DEFAULT)
-            ? caution.withDefaultLatency(load.latency())
+        showsSpeed && speed.threads() == 1
+            ? caution.withLatencyOfOneThread(load.latency())
             : caution;
     SpeedSteps seen =
         new SpeedSteps(

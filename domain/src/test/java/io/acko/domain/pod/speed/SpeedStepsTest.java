@@ -102,17 +102,19 @@ class SpeedStepsTest {
 
     assertThat(after(15)).isEqualTo(WITHOUT_SLEEP);
     assertThat(steps.harm()).contains("requests have become slower");
-    assertThat(after(15)).isEqualTo(Speed.DEFAULT);
+    latency = Duration.ofMillis(4);
+    assertThat(after(15)).isEqualTo(TWO_THREADS);
+    assertThat(after(15).threads()).isEqualTo(3);
   }
 
   @Test
-  void latencyThatTheDefaultSpeedHasTooIsNoHarm() {
+  void latencyThatOneThreadHasTooIsNoHarm() {
     latency = Duration.ofMillis(32);
-    assertThat(after(32)).isEqualTo(Speed.DEFAULT);
-    after(30);
-    latency = Duration.ofMillis(64);
-
+    assertThat(after(17)).isEqualTo(WITHOUT_SLEEP);
     assertThat(after(120).threads()).isEqualTo(8);
+
+    latency = Duration.ofMillis(64);
+    assertThat(after(0.5).threads()).isEqualTo(5);
   }
 
   /** The records arrive at 1,000 a second. */

@@ -1,0 +1,313 @@
+package io.acko.domain.policy.resize;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.acko.domain.Clusters;
+import io.acko.domain.Doc;
+import io.acko.domain.TestCluster;
+import io.acko.domain.failure.Failure;
+import io.acko.domain.failure.FailureReason;
+import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.manifest.PodShape;
+import io.acko.domain.observation.ObservedCluster;
+import io.acko.domain.observation.PodSize;
+import io.acko.domain.observation.ResizeNote;
+import io.acko.domain.observation.ServerContainerState;
+import io.acko.domain.plan.StepOutcome;
+import io.acko.domain.plan.WriteStep;
+import io.acko.domain.spec.ClusterDefaults;
+import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.ObjectKind;
+import io.acko.domain.spec.ObjectNames;
+import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.PodSpecHash;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class InPlaceChangeTest {
+  private static final String FIRST = "demo-0-2";
+  private static final String SMALL = "{requests: {cpu: 500m}, limits: {memory: 2Gi}}";
+  private static final String LARGE = "{requests: {cpu: 500m}, limits: {memory: 3Gi}}";
+  private static final String DEFERRED =
+      "{type: PodResizePending, status: True, reason: Deferred, message: no room}";
+
+  private TestCluster cluster = running(SMALL);
+
+  private static ClusterSpec spec(String resources, String more) {
+    String podSpec = "{podSpec: {aerospikeContainer: {resources: %s}}}".formatted(resources);
+    return ClusterSpec.read(
+        Clusters.specDocument(3).overlaidBy(Doc.of(podSpec)).overlaidBy(Doc.of(more)));
+  }
+
+  private static TestCluster running(String resources) {
+    ClusterSpec spec = spec(resources, "{}");
+    TestCluster cluster = TestCluster.stable(spec);
+    cluster.status(cluster.status().withAppliedSpec(spec.document()));
+    cluster
+        .podNames()
+        .forEach(
+            pod ->
+                cluster
+                    .pod(pod)
+                    .on("node-" + pod)
+                    .sized(size(resources, resources, "", Optional.empty())));
+    return cluster;
+  }
+
+  private static PodSize size(
+      String requested, String inEffect, String condition, Optional<ResizeNote> note) {
+    JsonObject annotations =
+        JsonObject.build().putText(ResizeNote.ANNOTATION, note.map(ResizeNote::text)).build();
+    return PodSize.read(
+        Doc.of(
+                """
+                {spec: {containers: [{name: aerospike-server, resources: %s}]},
+                 status: {conditions: [%s], containerStatuses: [{name: aerospike-server, resources: %s}]}}"""
+                    .formatted(requested, condition, inEffect))
+            .with("metadata", JsonObject.of("annotations", annotations)));
+  }
+
+  private Optional<InPlaceChange> change() {
+    ObservedCluster observed = cluster.observed();
+    return InPlaceChange.of(observed, observed.pod(FIRST).orElseThrow(), cluster.now());
+  }
+
+  private ResizeNote note(int secondsAgo, int attempt) {
+    String hash = PodSpecHash.digest(cluster.spec(), Rack.IMPLICIT);
+    return new ResizeNote(hash, cluster.now().minusSeconds(secondsAgo), attempt, Optional.empty());
+  }
+
+  private List<WriteStep> stepsOnPods() {
+    return cluster.reconcile().plan().steps().stream()
+        .filter(step -> step.target().kind() == ObjectKind.POD)
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{limits: {memory: 2Gi}}            | {limits: {memory: 3Gi}}                     |",
+        "{limits: {memory: 2Gi}}            | {limits: {memory: 2Gi, cpu: 2}}             | its QoS class",
+        "{limits: {memory: 2Gi}}            | {limits: {memory: 1Gi}}                     | less memory",
+        "{requests: {memory: 2Gi}}          | {requests: {memory: 2Gi}, limits: {memory: 9Gi}} | less memory",
+        "{limits: {memory: 2Gi}}            | {requests: {memory: 2Gi}}                   | cannot remove limits.memory",
+        "{limits: {memory: 2Gi, cpu: 500m}} | {limits: {memory: 2Gi, cpu: 300m}}          |",
+        "{limits: {memory: 2Gi, cpu: 500m}} | {limits: {memory: 2Gi, cpu: 1}}             | exclusive CPUs",
+        "{limits: {memory: 2Gi, cpu: 2}}    | {limits: {memory: 2Gi, cpu: 2500m}}         | exclusive CPUs",
+        "{limits: {memory: 2Gi, cpu: 2}}    | {limits: {memory: 4Gi, cpu: 2}}             |",
+        "{limits: {memory: 2Gi, cpu: 2}}    | {limits: {memory: 4Gi, cpu: 2}, requests: {memory: 2Gi}} | its QoS class",
+        "{requests: {memory: 1Gi, cpu: 1}}  | {requests: {memory: 1Gi, cpu: 2}}           |"
+      })
+  void namesWhatARunningPodCannotTake(String before, String after, @Nullable String obstacle) {
+    cluster = running(before).withSpec(spec(after, "{}"));
+    // The operator's default request is part of the pod.
+    String inPod =
+        JsonPrinter.print(
+            PodShape.of(cluster.observed(), spec(before, "{}"), Rack.IMPLICIT)
+                .sizes()
+                .values()
+                .iterator()
+                .next()
+                .resources());
+    cluster.pod(FIRST).sized(size(inPod, inPod, "", Optional.empty()));
+
+    Optional<String> found = change().orElseThrow().obstacle();
+
+    assertThat(found.isPresent()).as("%s", found).isEqualTo(obstacle != null);
+    found.ifPresent(text -> assertThat(text).contains(obstacle));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"600m, true", "400m, false"})
+  void onlyLessCpuFollowsACanary(String cpu, boolean avoidsRestart) {
+    cluster.withSpec(spec(SMALL.replace("500m", cpu), "{lifecycle: {canary: true}}"));
+
+    assertThat(change().orElseThrow().avoidsRestart()).isEqualTo(avoidsRestart);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{containers: [{name: aerospike-server}]} | [] | reports no resources",
+        "{containers: [{name: aerospike-server, resizePolicy: [{resourceName: memory, restartPolicy: RestartContainer}]}]}"
+            + " | [{name: aerospike-server, resources: {limits: {memory: 2Gi}}}] | resizePolicy"
+      })
+  void kubeletMustBeAbleToResizeTheContainer(String spec, String statuses, String obstacle) {
+    cluster.withSpec(spec(LARGE, "{}"));
+    cluster
+        .pod(FIRST)
+        .sized(
+            PodSize.read(
+                Doc.of("{spec: %s, status: {containerStatuses: %s}}".formatted(spec, statuses))));
+
+    assertThat(change().orElseThrow().obstacle().orElseThrow()).contains(obstacle);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{image: aerospike:ce-8.1.2.0}",
+        "{podSpec: {nodeSelector: {disk: fast}}}",
+        "{podSpec: {securityContext: {runAsNonRoot: true}}}",
+        "{podSpec: {aerospikeContainer: {resources: {limits: {ephemeral-storage: 9Gi}}}}}",
+        "{aerospikeNetworkPolicy: {alternateAccessType: hostInternal}}"
+      })
+  void anyOtherDifferenceNeedsARestart(String edit) {
+    cluster.withSpec(spec(LARGE, edit));
+
+    assertThat(change()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, true, 29, 1,",
+    "true, true, 30, 1, Deferred: no room",
+    "true, false, 119, 1,",
+    "true, false, 120, 1, within two minutes",
+    "false, false, 600, 2,",
+    "false, false, 29, 3,",
+    "false, false, 30, 3, 3 attempts"
+  })
+  void waitsALimitedTimeForTheKubelet(
+      boolean isRequested,
+      boolean isDeferred,
+      int seconds,
+      int attempt,
+      @Nullable String obstacle) {
+    cluster.withSpec(spec(LARGE, "{}"));
+    cluster
+        .pod(FIRST)
+        .sized(
+            size(
+                isRequested ? LARGE : SMALL,
+                SMALL,
+                isDeferred ? DEFERRED : "",
+                Optional.of(note(seconds, attempt))));
+
+    InPlaceChange change = change().orElseThrow();
+
+    assertThat(change.isInEffect()).isFalse();
+    assertThat(change.avoidsRestart()).isEqualTo(obstacle == null);
+    change.obstacle().ifPresent(text -> assertThat(text).contains(obstacle));
+  }
+
+  @Test
+  void notesRequestsAwaitsAndOnlyThenRecordsOnePod() {
+    cluster.withSpec(spec(LARGE, "{}"));
+    assertThat(stepsOnPods())
+        .singleElement()
+        .isInstanceOfSatisfying(
+            WriteStep.Annotate.class, step -> assertThat(step.target().name()).isEqualTo(FIRST));
+
+    cluster.pod(FIRST).sized(size(SMALL, SMALL, "", Optional.of(note(1, 1))));
+    assertThat(stepsOnPods())
+        .singleElement()
+        .isInstanceOfSatisfying(
+            WriteStep.ResizePod.class,
+            step ->
+                assertThat(step.spec())
+                    .isEqualTo(
+                        Doc.of(
+                            "{containers: [{name: aerospike-server, resources: {requests: {memory: 3Gi}, limits: {memory: 3Gi}}}]}")));
+
+    cluster
+        .pod(FIRST)
+        .sized(
+            size(
+                LARGE,
+                LARGE,
+                "{type: PodResizeInProgress, status: True}",
+                Optional.of(note(1, 1))));
+    assertThat(stepsOnPods()).isEmpty();
+    assertThat(cluster.status().phaseReason())
+        .contains("Waiting for the kubelet to give " + FIRST, "limits.memory 3Gi");
+
+    cluster.pod(FIRST).sized(size(LARGE, LARGE, "", Optional.of(note(1, 1))));
+    assertThat(stepsOnPods())
+        .singleElement()
+        .isInstanceOfSatisfying(
+            WriteStep.MergeMetadata.class,
+            step ->
+                assertThat(step.metadata().text("annotations", ObjectNames.POD_SPEC_HASH))
+                    .contains(note(0, 1).podSpecHash()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, true", "true, false"})
+  void revertAvoidsARestartUnlessTheRaiseIsInEffect(boolean isRaised, boolean avoidsRestart) {
+    ResizeNote earlier = new ResizeNote("other", cluster.now(), 1, Optional.empty());
+    cluster.pod(FIRST).sized(size(LARGE, isRaised ? LARGE : SMALL, "", Optional.of(earlier)));
+
+    assertThat(cluster.safety().revisions().isCurrent(FIRST)).isFalse();
+    assertThat(change().orElseThrow().avoidsRestart()).isEqualTo(avoidsRestart);
+  }
+
+  @Test
+  void killedServerIsResizedWhileItLoadsAndReplacedWhileItIsDown() {
+    cluster.withSpec(spec(LARGE, "{}"));
+
+    cluster
+        .pod("demo-0-0")
+        .restartContainer()
+        .restartContainer()
+        .server(ServerContainerState.RUNNING)
+        .unreachable();
+    assertThat(stepsOnPods())
+        .singleElement()
+        .matches(
+            step -> step instanceof WriteStep.Annotate && step.target().name().equals("demo-0-0"));
+
+    cluster.pod("demo-0-0").down("OOMKilled");
+    assertThat(InPlaceChange.podsWithoutRestart(cluster.safety()))
+        .containsExactly(FIRST, "demo-0-1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "FORBIDDEN, true",
+    "NOT_FOUND, true",
+    "QUOTA_EXCEEDED, true",
+    "API_SERVER_ERROR, false"
+  })
+  void refusalIsNotedOnThePod(FailureReason reason, boolean isRefusal) {
+    cluster.withSpec(spec(LARGE, "{}"));
+    cluster.pod(FIRST).sized(size(SMALL, SMALL, "", Optional.of(note(1, 1))));
+
+    Optional<WriteStep> fallback =
+        stepsOnPods()
+            .getFirst()
+            .fallback(new StepOutcome.Failed(new Failure.Rejected(reason, "no")));
+
+    Optional<ResizeNote> noted =
+        fallback.map(step -> ResizeNote.read(((WriteStep.Annotate) step).value()));
+    cluster.pod(FIRST).sized(size(SMALL, SMALL, "", noted));
+    assertThat(change().orElseThrow().obstacle())
+        .isEqualTo(Optional.of("the API server refused the resize: no").filter(_ -> isRefusal));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "3 | {}                                                     | true",
+        "2 | {}                                                     | false",
+        "2 | {enableDynamicConfigUpdate: true}                      | true",
+        "3 | {enableDynamicConfigUpdate: false}                     | false",
+        "3 | {lifecycle: {canary: true}}                            | false",
+        "3 | {maintenanceWindows: [{start: 22:00, duration: 4h}]} | false"
+      })
+  void onlyANewClusterUpdatesDynamicallyByDefault(int defaults, String spec, boolean expected) {
+    assertThat(
+            ClusterSpec.read(Doc.of(spec))
+                .updatesDynamically(new ClusterDefaults("demo", defaults)))
+        .isEqualTo(expected);
+  }
+}
