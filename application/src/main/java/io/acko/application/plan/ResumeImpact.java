@@ -2,6 +2,7 @@ package io.acko.application.plan;
 
 import io.acko.domain.aerospike.config.ServerConfig;
 import io.acko.domain.aerospike.diff.ConfigChangeSet;
+import io.acko.domain.manifest.PodShape;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
@@ -73,16 +74,29 @@ public final class ResumeImpact {
 
   private void update(List<PodImpact> all, Rack rack) {
     String before = PodSpecHash.digest(resumed, rack);
-    if (!before.equals(PodSpecHash.digest(desired, desired.rackOr(rack)))) {
-      add(all, staying(rack), PodImpact.Action.RESTART, LATER + "its pod template changes");
-      return;
-    }
+    boolean changesTemplate = !before.equals(PodSpecHash.digest(desired, desired.rackOr(rack)));
     Optional<ConfigChangeImpact> config = configuration(rack);
-    if (config.isPresent()) {
+    if (changesTemplate
+        && !(hasSameShape(rack) && config.stream().allMatch(ConfigChangeImpact::avoidsRestart))) {
+      add(all, staying(rack), PodImpact.Action.RESTART, LATER + "its pod template changes");
+    } else if (changesTemplate) {
+      add(
+          all,
+          staying(rack),
+          PodImpact.Action.RECONFIGURE,
+          LATER + "it takes the edit while it runs, or restarts if Kubernetes cannot resize it");
+    } else if (config.isPresent()) {
       PodImpact.Action action =
           config.get().avoidsRestart() ? PodImpact.Action.RECONFIGURE : PodImpact.Action.RESTART;
       add(all, staying(rack), action, LATER + "its configuration changes");
     }
+  }
+
+  /** Returns whether the edit changes at most CPU and memory, and lowers no amount. */
+  private boolean hasSameShape(Rack rack) {
+    PodShape before = PodShape.of(observed, resumed, rack);
+    PodShape after = PodShape.of(observed, desired, desired.rackOr(rack));
+    return before.fixedHash().equals(after.fixedHash()) && after.onlyRaisesAmountsOf(before);
   }
 
   private static void add(

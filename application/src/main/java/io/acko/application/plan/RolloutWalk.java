@@ -95,6 +95,10 @@ final class RolloutWalk {
   }
 
   private void changeRunningNodes(List<ConfigChangeImpact> configuration) {
+    List<String> running = pods(PodImpact.Action.RECONFIGURE);
+    capacity =
+        capacity.map(
+            one -> one.with(one.layout().with(running, node -> node.resizedTo(context.spec()))));
     advance(this::setFactors);
     advance(this::scaleUp);
     for (ConfigChangeImpact impact : configuration) {

@@ -326,6 +326,12 @@ public enum PersistedKey {
       Writer.OPERATOR,
       "The hash of the pod template without CPU and memory. It shows whether a pod can take an edit"
           + " while it runs. It never causes a restart."),
+  UPDATED_SHAPE(
+      Kind.ANNOTATION,
+      "acko.io/updated-shape",
+      "a pod",
+      Writer.OPERATOR,
+      "Describes the last edit that the pod has taken while it ran, so that it can take the next one too."),
   RESIZE(
       Kind.ANNOTATION,
       "acko.io/resize",

@@ -73,6 +73,11 @@ public record NodeCapacity(
         pod, id, configured, memory.withPodLimit(NodeMemory.limitIn(spec)), start);
   }
 
+  /** Returns the running node with the memory limit of the spec. */
+  public NodeCapacity resizedTo(ClusterSpec spec) {
+    return withPodLimit(NodeMemory.limitIn(spec));
+  }
+
   /** Returns the node as it starts again, with these namespaces empty. */
   public NodeCapacity restarted(Collection<String> emptied) {
     SortedMap<String, NodeStorage> kept = new TreeMap<>(namespaces);

@@ -6,6 +6,7 @@ import io.acko.domain.observation.AgentState;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Rack;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -26,10 +27,16 @@ public final class AgentPort {
   private AgentPort() {}
 
   /**
-   * Returns the port, which is the same in all racks. Clusters that share a machine's network have
-   * different service ports, so there the port keeps its distance from the service port.
+   * Returns the port of a rack. It is normally the same in all racks. But clusters that share a
+   * machine's network have different service ports, so there the port keeps its distance from the
+   * service port.
    */
-  public static int of(ClusterSpec spec) {
+  public static int of(ClusterSpec spec, Rack rack) {
+    int service = ServerConfig.of(spec, rack).servicePort();
+    return firstFree(spec, firstChoice(spec.pod().hostNetwork(), service));
+  }
+
+  private static int firstFree(ClusterSpec spec, int firstChoice) {
     Set<Integer> taken = new HashSet<>();
     ServerConfig.ofRacks(spec)
         .forEach(
@@ -37,17 +44,16 @@ public final class AgentPort {
               taken.addAll(AdminPort.takenPorts(spec, config));
               config.adminPort().ifPresent(taken::add);
             });
-    return Stream.iterate(firstChoice(spec), port -> port + 1)
+    return Stream.iterate(firstChoice, port -> port + 1)
         .filter(port -> !taken.contains(port))
         .findFirst()
         .orElseThrow();
   }
 
-  private static int firstChoice(ClusterSpec spec) {
-    if (!spec.pod().hostNetwork()) {
+  private static int firstChoice(boolean isOnHostNetwork, int service) {
+    if (!isOnHostNetwork) {
       return DEFAULT;
     }
-    int service = ServerConfig.of(spec, spec.racks().getFirst()).servicePort();
     return service + DISTANCE < FIRST_NODE_PORT ? service + DISTANCE : service - DISTANCE;
   }
 
@@ -60,6 +66,11 @@ public final class AgentPort {
   }
 
   private static Optional<AerospikeEndpoint> endpoint(ClusterSpec spec, ObservedPod pod) {
-    return pod.network().podIp().map(ip -> new AerospikeEndpoint(pod.name(), ip, of(spec)));
+    // During a rollout, the pod can have another network and service port than the spec.
+    ObservedPod.Network network = pod.network();
+    int port =
+        firstFree(
+            spec, firstChoice(network.podIp().equals(network.hostIp()), network.servicePort()));
+    return network.podIp().map(ip -> new AerospikeEndpoint(pod.name(), ip, port));
   }
 }

@@ -72,7 +72,7 @@ public final class NetworkPolicyManifest {
       servicePorts.add(config.servicePort());
       AdminPort.of(spec, config, defaults).ifPresent(port -> admin.ports().add(port));
     }
-    admin.ports().add(AgentPort.of(spec));
+    admin.ports().add(AgentPort.of(spec, spec.racks().getFirst()));
     internal.ports().addAll(earlierInternalPorts(observed, ref));
     // The operator must still reach pods that run with an earlier configuration.
     observed.pods().forEach(pod -> servicePorts.add(pod.network().servicePort()));

@@ -4,6 +4,10 @@ import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonArray;
 import io.acko.domain.json.JsonDigest;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonParser;
+import io.acko.domain.json.JsonPrinter;
+import io.acko.domain.json.JsonValue;
+import io.acko.domain.json.Quantity;
 import io.acko.domain.observation.ContainerSize;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.spec.ClusterSpec;
@@ -41,6 +45,36 @@ public record PodShape(String fixedHash, Map<String, ContainerSize> sizes) {
   public static PodShape of(ObservedCluster observed, ClusterSpec spec, Rack rack) {
     return OF_SPEC.apply(
         spec, new Context(observed.names(), rack, DefaultSecurityContext.of(observed, rack)));
+  }
+
+  /** Returns whether this shape has the same requests and limits, and none of them is lower. */
+  public boolean onlyRaisesAmountsOf(PodShape earlier) {
+    return sizes.entrySet().stream()
+        .allMatch(
+            one -> {
+              Map<ContainerSize.Amount, String> old =
+                  earlier.sizes.getOrDefault(one.getKey(), ContainerSize.NONE).amounts();
+              Map<ContainerSize.Amount, String> next = one.getValue().amounts();
+              return old.keySet().equals(next.keySet())
+                  && old.entrySet().stream()
+                      .noneMatch(
+                          amount ->
+                              Quantity.isLarger(
+                                  amount.getValue(), next.getOrDefault(amount.getKey(), "0")));
+            });
+  }
+
+  /** Reads the result of {@link #text}. A damaged text matches no template. */
+  public static PodShape read(String text) {
+    JsonObject fields = JsonParser.parse(text).map(JsonValue::asMap).orElse(JsonObject.EMPTY);
+    return new PodShape(
+        fields.text("fixedHash").orElse(""), ContainerSize.fromJson(fields.map("sizes")));
+  }
+
+  /** Returns the value of {@link ObjectNames#UPDATED_SHAPE}. */
+  public String text() {
+    return JsonPrinter.print(
+        JsonObject.of("fixedHash", fixedHash).with("sizes", ContainerSize.toJson(sizes)));
   }
 
   private static PodShape render(ClusterSpec spec, Context context) {

@@ -289,7 +289,7 @@ public record PodTemplate(
     }
     // On the host network, a declared port would keep the pod from machines on which it is taken.
     if (!spec.pod().hostNetwork()) {
-      ports.add(containerPort(ObjectNames.AGENT_PORT, AgentPort.of(spec)));
+      ports.add(containerPort(ObjectNames.AGENT_PORT, AgentPort.of(spec, rack)));
     }
     return withServerImage(
             ObjectNames.SERVER_CONTAINER, AgentRuntime.SERVER_COMMAND.toArray(String[]::new))
@@ -326,7 +326,7 @@ public record PodTemplate(
 
   private JsonArray withAgentPort(List<JsonObject> variables) {
     List<JsonObject> all = new ArrayList<>(variables);
-    all.add(env(PodVariables.AGENT_PORT, String.valueOf(AgentPort.of(spec))));
+    all.add(env(PodVariables.AGENT_PORT, String.valueOf(AgentPort.of(spec, rack))));
     if (spec.pod().hostNetwork()) {
       all.add(envFromField(PodVariables.AGENT_ADDRESS, "status.podIP"));
     }

@@ -2,6 +2,7 @@ package io.acko.domain.observation;
 
 import io.acko.domain.json.ImmutableSortedMap;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.Quantity;
 import java.util.Map;
 import java.util.Optional;
@@ -70,6 +71,28 @@ public record ContainerSize(SortedMap<Amount, String> amounts) {
     return sizes;
   }
 
+  /** Returns sizes by container in the form of an annotation. */
+  public static JsonObject toJson(Map<String, ContainerSize> sizes) {
+    JsonObjectBuilder all = JsonObject.build();
+    sizes.forEach((name, size) -> all.put(name, size.resources()));
+    return all.build();
+  }
+
+  /** Reads the result of {@link #toJson}. */
+  public static SortedMap<String, ContainerSize> fromJson(JsonObject all) {
+    SortedMap<String, ContainerSize> sizes = new TreeMap<>();
+    all.entries().forEach((name, resources) -> sizes.put(name, read(resources.asMap())));
+    return sizes;
+  }
+
+  /** Returns the amounts of both, by container. Those of the second win. */
+  public static SortedMap<String, ContainerSize> merged(
+      Map<String, ContainerSize> first, Map<String, ContainerSize> second) {
+    SortedMap<String, ContainerSize> sizes = new TreeMap<>(first);
+    second.forEach((name, size) -> sizes.merge(name, size, ContainerSize::overlaidBy));
+    return sizes;
+  }
+
   /** Returns what {@code resources} has besides CPU and memory. */
   public static JsonObject removeFrom(JsonObject resources) {
     JsonObject rest = resources;
@@ -100,6 +123,13 @@ public record ContainerSize(SortedMap<Amount, String> amounts) {
                     .filter(it -> Quantity.same(it, one.getValue()))
                     .isPresent());
     return new ContainerSize(differing);
+  }
+
+  /** Returns this size without the amounts that the other one has. */
+  public ContainerSize without(ContainerSize other) {
+    SortedMap<Amount, String> rest = new TreeMap<>(amounts);
+    rest.keySet().removeAll(other.amounts.keySet());
+    return new ContainerSize(rest);
   }
 
   public ContainerSize overlaidBy(ContainerSize other) {

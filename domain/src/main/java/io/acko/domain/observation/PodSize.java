@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * The CPU and memory of a pod's containers, without its init containers.
  *
  * @param fixedHash see {@link ObjectNames#FIXED_HASH}; empty for a pod from before 0.3.0
+ * @param shape the annotation {@link ObjectNames#UPDATED_SHAPE}
  * @param requested from the pod's spec, by container
  * @param inEffect from the pod's status, by container. A kubelet that cannot resize reports none
  * @param restarting {@code CONTAINER/RESOURCE} for each {@code resizePolicy} that restarts
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  */
 public record PodSize(
     String fixedHash,
+    Optional<String> shape,
     Map<String, ContainerSize> requested,
     Map<String, ContainerSize> inEffect,
     Set<String> restarting,
@@ -35,6 +37,7 @@ public record PodSize(
   public static final PodSize UNKNOWN =
       new PodSize(
           "",
+          Optional.empty(),
           Map.of(),
           Map.of(),
           Set.of(),
@@ -62,6 +65,7 @@ public record PodSize(
             .toList();
     return new PodSize(
         annotations.text(ObjectNames.FIXED_HASH).orElse(""),
+        annotations.text(ObjectNames.UPDATED_SHAPE),
         ContainerSize.byName(pod.objects("spec", "containers")),
         ContainerSize.byName(
             pod.objects("status", "containerStatuses").filter(one -> one.has("resources"))),

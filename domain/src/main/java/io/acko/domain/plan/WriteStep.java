@@ -248,6 +248,8 @@ public sealed interface WriteStep {
       return outcome
           .countedFailure()
           .filter(failure -> !INCONCLUSIVE.contains(failure.reason()))
+          // At first, a quota may still count the preflight pod.
+          .filter(failure -> failure.reason() != FailureReason.QUOTA_EXCEEDED || note.attempt() > 1)
           .map(failure -> note.refused(failure.message()).text())
           .map(text -> new Annotate(target(), ResizeNote.ANNOTATION, text, precondition));
     }

@@ -122,9 +122,9 @@ final class ReconcilePipeline {
     switch (mode) {
       case ACTIVE -> {
         validate(plan);
-        protect(plan);
-        // A dynamic change of the migration settings waits for this policy.
+        // Its request comes first, because it would overwrite a request for a hold.
         plan.addProtective(new MigrationSpeedPolicy());
+        protect(plan);
         plan.addProtective(TRUNCATIONS);
         // Later policies wait for migrations, which may be unable to end without this policy.
         plan.addProtective(new RemovedNamespacePolicy());

@@ -102,6 +102,9 @@ public record ObjectNames(ClusterKey cluster, ClusterDefaults defaults) {
   /** The annotation with the hash of everything in a pod that only a restart can change. */
   public static final String FIXED_HASH = PersistedKey.FIXED_HASH.key();
 
+  /** The annotation that says what the pod spec hash of a pod stands for after a resize. */
+  public static final String UPDATED_SHAPE = PersistedKey.UPDATED_SHAPE.key();
+
   /** StatefulSet annotation: the spec with which the cluster has stopped for hibernation. */
   public static final String HIBERNATED_SPEC = PersistedKey.HIBERNATED_SPEC.key();
 

@@ -656,7 +656,7 @@ public abstract class ResourceWriterContract {
     WritePrecondition outdated =
         new WritePrecondition(pod(owner, pod).uid(), new ResourceVersion("1"));
     ContainerSize size = ContainerSize.read(JsonObject.of("requests", JsonObject.of("cpu", "1")));
-    ResizeNote note = new ResizeNote("hash", Instant.EPOCH, 1, Optional.empty());
+    ResizeNote note = new ResizeNote("hash", Instant.EPOCH, 1, Map.of(), Optional.empty());
 
     superseded(
         writer()

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The text files of the container, in UTF-8. */
 final class LinuxTextFiles implements TextFiles {
@@ -45,11 +46,20 @@ final class LinuxTextFiles implements TextFiles {
 
   @Override
   public boolean replace(String path, String text) {
-    String draft = path + ".new";
     // Without the sync, a power failure could keep the new name and lose the new text.
+    return replaceByDraft(path, text, draft -> FileChange.succeeds(draft, FileChange::sync));
+  }
+
+  @Override
+  public boolean replaceWithoutSync(String path, String text) {
+    return replaceByDraft(path, text, _ -> true);
+  }
+
+  private boolean replaceByDraft(String path, String text, Predicate<String> finish) {
+    String draft = path + ".new";
     boolean replaced =
         write(draft, text)
-            && FileChange.succeeds(draft, FileChange::sync)
+            && finish.test(draft)
             && FileChange.succeeds(
                 path, file -> Files.move(Path.of(draft), file, StandardCopyOption.ATOMIC_MOVE));
     if (!replaced) {

@@ -3,6 +3,7 @@ package io.acko.application.pod.migration;
 import io.acko.application.pod.PodPorts;
 import io.acko.domain.pod.migration.ClusterStatistics;
 import io.acko.domain.pod.migration.MigrationAction;
+import io.acko.domain.pod.migration.ServiceSettings;
 import io.acko.domain.pod.migration.SpeedRules;
 import io.acko.domain.pod.speed.Speed;
 import io.acko.domain.pod.speed.SpeedSteps;
@@ -15,43 +16,54 @@ import java.util.function.Predicate;
 final class AdaptSpeed implements AutoCloseable {
   private final PodPorts ports;
   private final WatchedMembers members;
+  private final long size;
   private SpeedSteps steps;
 
-  /** The partitions that the server was last seen to send. */
-  private long sending;
+  /** What the server was last given; empty if that is not known. */
+  private Optional<Pace> applied = Optional.empty();
 
-  private List<MigrationAction> applied = List.of();
+  private record Pace(Speed speed, long sleep) {}
 
   AdaptSpeed(PodPorts ports, ClusterStatistics cluster) {
     this.ports = ports;
     this.members = new WatchedMembers(ports, cluster);
+    this.size = cluster.size();
     this.steps = SpeedSteps.begin(ports.clock().elapsed());
   }
 
-  boolean isStalled() {
-    return steps.isStalled(ports.clock().elapsed());
+  /** Returns why the agent must stop adapting the speed. An administrator's value then stays. */
+  Optional<String> objection(ServiceSettings settings, ServerSettings server) {
+    if (steps.isStalled(ports.clock().elapsed())) {
+      return Optional.of("the migration makes no progress");
+    }
+    return applied
+        .filter(
+            pace ->
+                settings.threads() != pace.speed().threads()
+                    || server.sleeps().orElse(List.of()).stream()
+                        .anyMatch(sleep -> sleep != pace.sleep()))
+        .map(_ -> "someone else has set the speed");
   }
 
   /** Reads the members, and sets the speed. Returns false if the server has not taken it. */
   boolean step(MigrationSettings.Speed mode, Predicate<List<MigrationAction>> carryOut) {
     Speed before = steps.speed();
-    Optional<WatchedMembers.Round> round = members.read();
+    WatchedMembers.Round round = members.read();
     steps =
-        round
-            .map(one -> steps.after(one.load(), mode != MigrationSettings.Speed.FAST))
-            .orElseGet(() -> steps.afterSilence(ports.clock().elapsed()));
-    sending = round.map(WatchedMembers.Round::sending).orElse(sending);
+        round.isComplete()
+            ? steps.after(round.load(), mode != MigrationSettings.Speed.FAST)
+            : steps.afterSilence(round.load().time());
     Speed speed = steps.speed();
-    boolean isUrgent = round.filter(one -> one.load().hasQueue()).isPresent();
-    List<MigrationAction> settings = SpeedRules.change(speed, speed.sleep(sending, isUrgent));
-    if (!settings.equals(applied)) {
-      applied = carryOut.test(settings) ? settings : List.of();
+    Pace pace = new Pace(speed, speed.sleep(round.sending(), round.load().hasQueue(), size));
+    if (!applied.equals(Optional.of(pace))) {
+      applied =
+          Optional.of(pace).filter(_ -> carryOut.test(SpeedRules.change(speed, pace.sleep())));
     }
     if (!speed.equals(before)) {
       String cause = steps.harm().map(", because "::concat).orElse("");
       carryOut.test(List.of(new MigrationAction.Log("migrating with " + speed.text() + cause)));
     }
-    return !applied.isEmpty();
+    return applied.isPresent();
   }
 
   @Override

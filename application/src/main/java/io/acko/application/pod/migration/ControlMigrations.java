@@ -7,7 +7,6 @@ import io.acko.domain.pod.migration.ClusterStatistics;
 import io.acko.domain.pod.migration.EndRules;
 import io.acko.domain.pod.migration.MigrationAction;
 import io.acko.domain.pod.migration.MigrationPhase;
-import io.acko.domain.pod.migration.MigrationSetting;
 import io.acko.domain.pod.migration.MigrationState;
 import io.acko.domain.pod.migration.MigrationStateFile;
 import io.acko.domain.pod.migration.MigrationTimes;
@@ -96,12 +95,8 @@ public final class ControlMigrations implements PodTask<Void> {
 
   private static boolean hasDefaultSleep(ServerSettings server) {
     return server
-        .namespaces()
-        .filter(
-            names ->
-                names.stream()
-                    .map(name -> server.get(MigrationSetting.sleepOf(name)))
-                    .allMatch(sleep -> sleep.filter(SpeedRules::isDefaultSleep).isPresent()))
+        .sleeps()
+        .filter(all -> all.stream().allMatch(SpeedRules::isDefaultSleep))
         .isPresent();
   }
 
@@ -125,7 +120,7 @@ public final class ControlMigrations implements PodTask<Void> {
   /** Returns false if a command has failed. Each part sees the state that the last one has left. */
   private boolean act(ServerSettings server, ServiceSettings settings, ClusterStatistics cluster) {
     return actions.carryOut(RequestRules.answer(actions.state(), settings, cluster), server)
-        && actions.carryOut(checkForEnd(settings, cluster), server)
+        && actions.carryOut(checkForEnd(server, settings, cluster), server)
         && (!isIn(MigrationPhase.FAST) || adaptSpeed(server, cluster))
         && (!isIn(MigrationPhase.RESTORING)
             || actions.carryOut(EndRules.whileRestoring(actions.state(), cluster), server));
@@ -135,7 +130,8 @@ public final class ControlMigrations implements PodTask<Void> {
     return actions.state().phase() == phase;
   }
 
-  private List<MigrationAction> checkForEnd(ServiceSettings settings, ClusterStatistics cluster) {
+  private List<MigrationAction> checkForEnd(
+      ServerSettings server, ServiceSettings settings, ClusterStatistics cluster) {
     MigrationState state = actions.state();
     return switch (state.phase()) {
       case EXPECTING -> EndRules.whileExpecting(state, cluster);
@@ -144,11 +140,8 @@ public final class ControlMigrations implements PodTask<Void> {
           EndRules.whileFast(
               state,
               cluster,
-              SpeedRules.objection(
-                  mode(),
-                  settings,
-                  actions.changes(),
-                  speed.filter(AdaptSpeed::isStalled).isPresent()));
+              SpeedRules.objection(mode(), settings, actions.changes(), actions.isSaved())
+                  .or(() -> speed.flatMap(one -> one.objection(settings, server))));
       case IDLE, RESTORING -> List.of();
     };
   }

@@ -21,6 +21,7 @@ final class MigrationActions {
   private final PodPorts ports;
   private final String path;
   private MigrationStateFile saved;
+  private boolean isSaved = true;
 
   /** Continues with the state that an earlier agent of the same server has saved. */
   MigrationActions(PodPorts ports) {
@@ -33,6 +34,11 @@ final class MigrationActions {
 
   MigrationState state() {
     return saved.state();
+  }
+
+  /** Returns false if the last write of the state file has failed. */
+  boolean isSaved() {
+    return isSaved;
   }
 
   ChangedSettings changes() {
@@ -107,6 +113,8 @@ final class MigrationActions {
   /** A full disk must not stop the agent, so it continues with the state in its memory. */
   private void save(MigrationState state, ChangedSettings changes) {
     saved = new MigrationStateFile(state, changes);
-    ports.files().replace(path, saved.text());
+    // A sync could wait for the very disk that is falling behind, and the file ends with the
+    // server.
+    isSaved = ports.files().replaceWithoutSync(path, saved.text());
   }
 }

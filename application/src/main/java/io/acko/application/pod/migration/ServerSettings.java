@@ -31,6 +31,14 @@ record ServerSettings(PodNetwork.Connection connection, Supplier<Duration> timeo
         .map(names -> Stream.of(names.split(";", -1)).filter(name -> !name.isEmpty()).toList());
   }
 
+  /** Returns {@code migrate-sleep} of each Aerospike namespace. */
+  Optional<List<Long>> sleeps() {
+    return namespaces()
+        .map(names -> names.stream().map(name -> get(MigrationSetting.sleepOf(name))).toList())
+        .filter(sleeps -> sleeps.stream().allMatch(Optional::isPresent))
+        .map(sleeps -> sleeps.stream().flatMap(Optional::stream).toList());
+  }
+
   Optional<Long> get(MigrationSetting setting) {
     return setting.valueIn(ask(setting.getCommand()));
   }

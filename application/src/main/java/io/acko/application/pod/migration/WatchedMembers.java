@@ -12,7 +12,7 @@ import io.acko.domain.pod.speed.SpeedSteps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -47,45 +47,42 @@ final class WatchedMembers implements AutoCloseable {
   private record Report(Member member, List<NamespaceLoad> namespaces, Duration latency) {}
 
   /**
-   * One reading of all members.
+   * One reading of the members.
    *
+   * @param isComplete whether every member has responded
    * @param sending the partitions that the pod's own server is sending now
    */
-  record Round(ClusterLoad load, long sending) {}
+  record Round(ClusterLoad load, boolean isComplete, long sending) {}
 
   WatchedMembers(PodPorts ports, ClusterStatistics cluster) {
     this.ports = ports;
     this.cluster = cluster;
   }
 
-  /** Returns empty unless every member has responded. */
-  Optional<Round> read() {
+  Round read() {
     if (members.size() < cluster.size() && ports.clock().elapsed().compareTo(nextSearch) >= 0) {
       search();
     }
-    if (members.size() < cluster.size()) {
-      return Optional.empty();
-    }
     List<Report> reports = inParallel(members.values(), WatchedMembers::report);
-    if (reports.size() < members.size()) {
-      List<Member> answered = reports.stream().map(Report::member).toList();
-      List.copyOf(members.values()).stream()
-          .filter(one -> !answered.contains(one))
-          .forEach(this::drop);
-      return Optional.empty();
-    }
+    List<Member> answered = reports.stream().map(Report::member).toList();
+    List.copyOf(members.values()).stream()
+        .filter(one -> !answered.contains(one))
+        .forEach(this::drop);
     ClusterLoad load =
         new ClusterLoad(
             ports.clock().elapsed(),
             reports.stream().flatMap(report -> report.namespaces().stream()).toList(),
-            Collections.max(reports.stream().map(Report::latency).toList()));
+            reports.stream()
+                .map(Report::latency)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO));
     long sending =
         reports.stream()
             .filter(report -> report.member().host().equals(PodIdentity.LOOPBACK))
             .flatMap(report -> report.namespaces().stream())
             .mapToLong(NamespaceLoad::sending)
             .sum();
-    return Optional.of(new Round(load, sending));
+    return new Round(load, reports.size() >= cluster.size(), sending);
   }
 
   private void search() {

@@ -47,6 +47,8 @@ public final class AwaitResponse implements PodTask<AwaitResponse.Result> {
     // An agent can start anew beside a server that has responded before. That server may have
     // accepted writes, so no silence is a reason to stop it.
     if (!ports.files().exists(PersistedKey.UNANSWERED.key())) {
+      // The supervisor can have seen the first response before this task.
+      new RetainedWitnesses(ports).restore();
       return afterResponse();
     }
     HostAndPort server = ports.pod().serverOn(PodIdentity.LOOPBACK);

@@ -18,6 +18,11 @@ public interface TextFiles {
   /** Gives a file a new text in one step. After a failure, the file is unchanged. */
   boolean replace(String path, String text);
 
+  /** Like {@link #replace}, but a power failure can leave the file empty. */
+  default boolean replaceWithoutSync(String path, String text) {
+    return replace(path, text);
+  }
+
   /** Removes a file. Succeeds if the file is missing. */
   boolean delete(String path);
 

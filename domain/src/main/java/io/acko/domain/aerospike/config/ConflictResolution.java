@@ -39,7 +39,7 @@ public final class ConflictResolution {
 
   /**
    * Returns the namespaces that have got {@link #BY_TIME} after a takeover from the Go operator,
-   * because no rack sets a policy. The configuration file of an older pod lacks that setting.
+   * because no rack sets another policy. The configuration file of an older pod lacks that setting.
    */
   public static List<String> addedByTakeover(ClusterSpec spec, ClusterDefaults defaults) {
     if (!defaults.clocksAgreed()) {
@@ -50,6 +50,8 @@ public final class ConflictResolution {
             .flatMap(config -> config.document().stream())
             .flatMap(NamespaceSections::in)
             .filter(namespace -> !NamespaceDefaults.isUnset(namespace, SETTING))
+            // Writing the default into the spec restarts no pod, so an older file still lacks it.
+            .filter(namespace -> !namespace.has(SETTING, BY_TIME))
             .map(namespace -> namespace.text("name").orElse(""))
             .toList();
     return ServerConfig.namespaceNames(spec).stream()

@@ -1,6 +1,7 @@
 package io.acko.domain.aerospike.diff;
 
 import io.acko.domain.aerospike.conffile.ConfTokens;
+import io.acko.domain.aerospike.info.CommitLevel;
 import io.acko.domain.aerospike.info.GetConfigContext;
 import io.acko.domain.aerospike.info.InfoText;
 import io.acko.domain.aerospike.info.SetConfigCommand;
@@ -28,7 +29,10 @@ record ChangeClassifier(ParameterTable table, FlattenedConfig before, FlattenedC
     }
     ConfigParameter parameter = known.get();
     Optional<String> newValue = effective(after, key, parameter);
-    if (newValue.equals(effective(before, key, parameter))) {
+    // A pod replaces the server's default of the commit level, unless the spec sets the level.
+    boolean endsDefaultOfPod =
+        key.name().equals(CommitLevel.SETTING) && !before.has(key) && after.has(key);
+    if (newValue.equals(effective(before, key, parameter)) && !endsDefaultOfPod) {
       return Optional.empty();
     }
     ChangeImpact impact = ChangeImpact.of(parameter, isBacked(key.section()));

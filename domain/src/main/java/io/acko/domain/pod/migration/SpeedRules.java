@@ -39,9 +39,13 @@ public final class SpeedRules {
     return microseconds == DEFAULT_SLEEP;
   }
 
-  /** A higher speed that has ended does not begin again in the same migration. */
+  /**
+   * A higher speed that has ended does not begin again in the same migration. A server that has
+   * lost its cluster still reports the partitions that were left.
+   */
   public static boolean isWorthwhile(MigrationState state, ClusterStatistics cluster) {
-    return cluster.migrates()
+    return cluster.size() > 0
+        && cluster.migrates()
         && cluster.records() >= MIN_RECORDS
         && !cluster.key().equals(state.fastKey());
   }
@@ -61,12 +65,17 @@ public final class SpeedRules {
         new MigrationAction.SetSleep(sleep), new MigrationAction.SetThreads(speed.threads()));
   }
 
-  /** Returns why a higher speed must end although its migration goes on. */
+  /**
+   * Returns why a higher speed must end although its migration goes on.
+   *
+   * @param isSaved whether the state file is up to date, which a new agent needs to undo the
+   *     changes
+   */
   public static Optional<String> objection(
       MigrationSettings.Speed mode,
       ServiceSettings settings,
       ChangedSettings changes,
-      boolean isStalled) {
+      boolean isSaved) {
     if (mode == MigrationSettings.Speed.UNCHANGED) {
       return Optional.of("the spec sets the speed");
     }
@@ -74,6 +83,6 @@ public final class SpeedRules {
         && changes.inForce(MigrationSetting.THREADS, settings.threads()).isEmpty()) {
       return Optional.of(MigrationRequest.THREADS + " was set");
     }
-    return isStalled ? Optional.of("the migration makes no progress") : Optional.empty();
+    return isSaved ? Optional.empty() : Optional.of("the agent cannot save its state");
   }
 }

@@ -34,14 +34,25 @@ public record ClusterLoad(Duration time, List<NamespaceLoad> namespaces, Duratio
         : Optional.empty();
   }
 
-  /** Returns the highest share of its safe rate at which any member has received records. */
+  /**
+   * Returns the highest share of a safe rate at which any member has received records. A namespace
+   * that has yet to migrate counts too, because it takes over the speed from one moment to the
+   * next.
+   */
   double inflowSince(ClusterLoad earlier) {
     double seconds = Math.max(1, time.minus(earlier.time).toMillis()) / 1_000.0;
+    double waiting =
+        namespaces.stream()
+            .filter(one -> one.toSend() > 0)
+            .mapToDouble(NamespaceLoad::safeRecordsPerSecond)
+            .min()
+            .orElse(Double.POSITIVE_INFINITY);
     double highest = 0;
     for (int i = 0; i < Math.min(namespaces.size(), earlier.namespaces.size()); i++) {
       NamespaceLoad now = namespaces.get(i);
       long records = now.received() - earlier.namespaces.get(i).received();
-      highest = Math.max(highest, records / seconds / now.safeRecordsPerSecond());
+      highest =
+          Math.max(highest, records / seconds / Math.min(waiting, now.safeRecordsPerSecond()));
     }
     return highest;
   }

@@ -25,6 +25,11 @@ public record Speed(int threads, boolean sleeps) {
   /** Limits all threads together to 500 records a second, in microseconds. */
   private static final long BRAKE_MICROS = 2_000;
 
+  /**
+   * By default a server accepts only this many partitions at once, and during a higher speed all.
+   */
+  private static final long DEFAULT_SENDERS = 4;
+
   Speed withMoreThreads() {
     return new Speed(Math.min(MAX_THREADS, threads + Math.max(1, threads / 2)), sleeps);
   }
@@ -39,12 +44,16 @@ public record Speed(int threads, boolean sleeps) {
    *
    * @param sending the number of partitions that the server is sending now
    * @param isUrgent whether a write queue is growing
+   * @param members the size of the cluster
    */
-  public long sleep(long sending, boolean isUrgent) {
-    if (!sleeps) {
-      return 0;
+  public long sleep(long sending, boolean isUrgent, long members) {
+    if (sending > threads) {
+      return sleeps ? sending * (isUrgent ? BRAKE_MICROS : RECORD_MICROS) / threads : 1;
     }
-    return sending <= threads ? 1 : sending * (isUrgent ? BRAKE_MICROS : RECORD_MICROS) / threads;
+    if (isUrgent && members - 1 > DEFAULT_SENDERS) {
+      return RECORD_MICROS;
+    }
+    return sleeps ? 1 : 0;
   }
 
   public String text() {

@@ -31,25 +31,29 @@ record PodSpecComparison(
       return Optional.empty();
     }
     PodShape after = PodShape.of(observed, observed.spec(), rack);
-    Optional<PodShape> origin = desired.hasPodSpecOf(pod) ? Optional.of(after) : appliedShape();
+    Optional<PodShape> origin =
+        desired.hasPodSpecOf(pod)
+            ? Optional.of(after)
+            : appliedShape().or(() -> pod.size().shape().map(PodShape::read));
     if (!hasFixedHashOfStatefulSet()
         && origin.filter(one -> one.fixedHash().equals(after.fixedHash())).isEmpty()) {
       return Optional.empty();
     }
     // Admission can add amounts to a pod, so the spec that it came from is the better source. But
-    // that spec does not show the resize for an earlier edit.
-    Optional<Map<String, ContainerSize>> before =
-        origin
-            .filter(_ -> !desired.hasPodSpecOf(pod))
-            .filter(
-                _ -> note.stream().allMatch(one -> one.podSpecHash().equals(desired.podSpecHash())))
-            .map(PodShape::sizes);
+    // that spec does not show an unfinished resize.
+    Map<String, ContainerSize> touched = note.map(ResizeNote::touched).orElse(Map.of());
+    SortedMap<String, ContainerSize> untouched =
+        new TreeMap<>(origin.map(PodShape::sizes).orElse(Map.of()));
+    untouched.replaceAll(
+        (name, size) -> size.without(touched.getOrDefault(name, ContainerSize.NONE)));
+    Map<String, ContainerSize> present =
+        origin.isPresent() ? ContainerSize.merged(untouched, touched) : pod.size().requested();
     InPlaceChange change =
         new InPlaceChange(
             pod,
             desired.podSpecHash(),
-            differing(after.sizes(), before.orElse(Map.of())),
-            ResizeRules.removal(before.orElse(pod.size().requested()), after.sizes()));
+            differing(after.sizes(), untouched),
+            ResizeRules.removal(present, after.sizes()));
     return Optional.of(
         !change.avoidsRestart() || change.isInEffect()
             ? change

@@ -28,6 +28,9 @@ public record ResizeRules(ClusterSpec spec, InPlaceChange change) {
   /** A kubelet normally confirms within seconds, and examines each pod about once a minute. */
   private static final Duration WAIT_FOR_KUBELET = Duration.ofMinutes(2);
 
+  /** The restart may have to wait, and a quota or a role can be corrected meanwhile. */
+  private static final Duration REFUSAL = Duration.ofMinutes(10);
+
   private enum QosClass {
     GUARANTEED,
     BURSTABLE,
@@ -138,10 +141,12 @@ public record ResizeRules(ClusterSpec spec, InPlaceChange change) {
   }
 
   private Optional<String> ofAttempt(ResizeNote note, Instant now) {
-    if (note.refusal().isPresent()) {
-      return Optional.of("the API server refused the resize: " + note.refusal().get());
-    }
     Duration age = Duration.between(note.since(), now);
+    if (note.refusal().isPresent()) {
+      return note.refusal()
+          .filter(_ -> age.compareTo(REFUSAL) < 0)
+          .map("the API server refused the resize: "::concat);
+    }
     if (!size().requests(change.sizes())) {
       return note.attempt() >= MAX_ATTEMPTS && age.compareTo(ATTEMPT) >= 0
           ? Optional.of("the pod's spec has not taken the resize in " + MAX_ATTEMPTS + " attempts")

@@ -2,6 +2,8 @@ package io.acko.domain.policy.rollout;
 
 import io.acko.domain.json.JsonNull;
 import io.acko.domain.json.JsonObject;
+import io.acko.domain.manifest.PodShape;
+import io.acko.domain.observation.ContainerSize;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.observation.ResizeNote;
 import io.acko.domain.plan.WritePrecondition;
@@ -19,6 +21,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -81,12 +84,20 @@ public final class ResizePolicy implements ReconcilePolicy {
             List.of(
                 new WriteStep.ResizePod(
                     pod.name(), change.sizes(), note, WritePrecondition.of(pod))))
-        : begin(context, change, note.attempt() + 1);
+        : begin(context, change, note.refusal().isPresent() ? note.attempt() : note.attempt() + 1);
   }
 
   private static PolicyResult begin(ReconcileContext context, InPlaceChange change, int attempt) {
     Instant now = context.now().truncatedTo(ChronoUnit.SECONDS);
-    ResizeNote note = new ResizeNote(change.podSpecHash(), now, attempt, Optional.empty());
+    Map<String, ContainerSize> earlier =
+        change.pod().size().note().map(ResizeNote::touched).orElse(Map.of());
+    ResizeNote note =
+        new ResizeNote(
+            change.podSpecHash(),
+            now,
+            attempt,
+            ContainerSize.merged(earlier, change.sizes()),
+            Optional.empty());
     return PolicyResult.of(
         List.of(WriteStep.Annotate.of(change.pod(), ResizeNote.ANNOTATION, note.text())));
   }
@@ -101,6 +112,10 @@ public final class ResizePolicy implements ReconcilePolicy {
     JsonObject annotations =
         JsonObject.build()
             .put(ObjectNames.POD_SPEC_HASH, change.podSpecHash())
+            .put(
+                ObjectNames.UPDATED_SHAPE,
+                PodShape.of(context.observed(), context.spec(), context.resource().rack(pod.rack()))
+                    .text())
             .putText(
                 ObjectNames.TEMPLATE_HASH,
                 DesiredRevision.annotation(set, ObjectNames.TEMPLATE_HASH).filter(_ -> hasTemplate))

@@ -17,6 +17,7 @@ import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ObservedPod;
 import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.topology.DesiredRevision;
 import io.acko.domain.state.topology.PodRevisionComparison;
 import io.acko.domain.state.topology.RackStatefulSet;
 import io.acko.domain.state.topology.RackTopology;
@@ -125,11 +126,39 @@ public record DynamicConfigPlan(String changeHash, SortedMap<String, Target> tar
 
   /** Returns the outdated pods that get their whole change without a restart. */
   public static List<String> podsWithoutRestart(ObservedCluster observed) {
-    return of(observed).stream()
-        .flatMap(plan -> plan.targets().values().stream())
-        .filter(Target::avoidsRestart)
-        .map(target -> target.pod().name())
-        .toList();
+    Stream<String> targets =
+        of(observed).stream()
+            .flatMap(plan -> plan.targets().values().stream())
+            .filter(Target::avoidsRestart)
+            .map(target -> target.pod().name());
+    return Stream.concat(targets, unreadyWithoutChange(observed)).toList();
+  }
+
+  /**
+   * An edit without an effect is no reason to replace a pod. It becomes a target once it is ready.
+   */
+  private static Stream<String> unreadyWithoutChange(ObservedCluster observed) {
+    return observed.pods().stream()
+        .filter(pod -> !pod.isServerReady() && pod.nodeName().isPresent() && !pod.lacksAgentImage())
+        .filter(
+            pod ->
+                observed
+                    .spec()
+                    .rack(pod.rack())
+                    .filter(rack -> isUnchanged(observed, rack, pod))
+                    .isPresent())
+        .map(ObservedPod::name);
+  }
+
+  private static boolean isUnchanged(ObservedCluster observed, Rack rack, ObservedPod pod) {
+    return ConfigUpdate.of(observed.resource(), observed.spec(), rack, List.of(pod))
+            .values()
+            .stream()
+            .anyMatch(update -> update.change().changes().isEmpty())
+        && RackTopology.of(observed)
+            .forPod(pod.name())
+            .filter(set -> DesiredRevision.of(set.object()).hasPodSpecOf(pod))
+            .isPresent();
   }
 
   /**

@@ -39,18 +39,26 @@ class SpeedRulesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "AUTO, 1, false,",
-    "FAST, 2, false,",
-    "AUTO, 3, false, migrate-threads was set",
-    "AUTO, 0, false, migrate-threads was set",
-    "AUTO, 2, true, the migration makes no progress",
-    "UNCHANGED, 2, false, the spec sets the speed"
+    "AUTO, 1, true,",
+    "FAST, 2, true,",
+    "AUTO, 3, true, migrate-threads was set",
+    "AUTO, 0, true, migrate-threads was set",
+    "AUTO, 2, false, the agent cannot save its state",
+    "UNCHANGED, 2, true, the spec sets the speed"
   })
   void objectsToAHigherSpeed(
-      MigrationSettings.Speed mode, int threads, boolean isStalled, @Nullable String reason) {
-    assertThat(
-            SpeedRules.objection(mode, new ServiceSettings(163, threads), TWO_THREADS, isStalled))
+      MigrationSettings.Speed mode, int threads, boolean isSaved, @Nullable String reason) {
+    assertThat(SpeedRules.objection(mode, new ServiceSettings(163, threads), TWO_THREADS, isSaved))
         .isEqualTo(Optional.ofNullable(reason));
+  }
+
+  @Test
+  void serverWithoutAClusterIsNotSpedUp() {
+    assertThat(
+            SpeedRules.isWorthwhile(
+                MigrationExamples.state("idle 4 4 5 0 A"),
+                MigrationExamples.cluster(0, "0", 9, true)))
+        .isFalse();
   }
 
   @Test

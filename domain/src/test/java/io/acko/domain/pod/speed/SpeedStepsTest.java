@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,10 +159,33 @@ class SpeedStepsTest {
     "1, true, 4, false, 600",
     "2, true, 4, false, 300",
     "1, true, 4, true, 8000",
-    "1, false, 2, false, 0"
+    "1, false, 2, false, 1",
+    "2, false, 2, false, 0"
   })
   void sleepMakesUpForThreadsThatHaveNotEndedYet(
       int threads, boolean sleeps, int sending, boolean isUrgent, long sleep) {
-    assertThat(new Speed(threads, sleeps).sleep(sending, isUrgent)).isEqualTo(sleep);
+    assertThat(new Speed(threads, sleeps).sleep(sending, isUrgent, 5)).isEqualTo(sleep);
+  }
+
+  @Test
+  void manySendersSleepLongerWhileAQueueGrows() {
+    assertThat(Speed.DEFAULT.sleep(1, /* isUrgent= */ true, 6)).isEqualTo(150);
+    assertThat(Speed.DEFAULT.sleep(1, /* isUrgent= */ false, 6)).isOne();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9, 2.0", "0, 0.0"})
+  void namespaceOnDiskLimitsTheSpeedUntilItHasMigrated(long toSend, double inflow) {
+    LongFunction<ClusterLoad> at =
+        second ->
+            new ClusterLoad(
+                Duration.ofSeconds(second),
+                List.of(
+                    new NamespaceLoad(
+                        false, false, 0, 1_000 * second, Double.POSITIVE_INFINITY, 1, 9),
+                    new NamespaceLoad(false, false, 0, 0, 500, 0, toSend)),
+                Duration.ZERO);
+
+    assertThat(at.apply(2).inflowSince(at.apply(1))).isEqualTo(inflow);
   }
 }

@@ -10,6 +10,7 @@ import io.acko.domain.failure.FailureReason;
 import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.manifest.PodShape;
+import io.acko.domain.observation.ContainerSize;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.PodSize;
 import io.acko.domain.observation.ResizeNote;
@@ -21,8 +22,10 @@ import io.acko.domain.spec.ClusterSpec;
 import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
+import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
 import io.acko.domain.state.topology.PodSpecHash;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -80,7 +83,8 @@ class InPlaceChangeTest {
 
   private ResizeNote note(int secondsAgo, int attempt) {
     String hash = PodSpecHash.digest(cluster.spec(), Rack.IMPLICIT);
-    return new ResizeNote(hash, cluster.now().minusSeconds(secondsAgo), attempt, Optional.empty());
+    return new ResizeNote(
+        hash, cluster.now().minusSeconds(secondsAgo), attempt, Map.of(), Optional.empty());
   }
 
   private List<WriteStep> stepsOnPods() {
@@ -243,11 +247,63 @@ class InPlaceChangeTest {
   @ParameterizedTest
   @CsvSource({"false, true", "true, false"})
   void revertAvoidsARestartUnlessTheRaiseIsInEffect(boolean isRaised, boolean avoidsRestart) {
-    ResizeNote earlier = new ResizeNote("other", cluster.now(), 1, Optional.empty());
+    ResizeNote earlier = abandoned(LARGE);
     cluster.pod(FIRST).sized(size(LARGE, isRaised ? LARGE : SMALL, "", Optional.of(earlier)));
 
     assertThat(cluster.safety().revisions().isCurrent(FIRST)).isFalse();
     assertThat(change().orElseThrow().avoidsRestart()).isEqualTo(avoidsRestart);
+  }
+
+  private ResizeNote abandoned(String resources) {
+    Map<String, ContainerSize> touched =
+        Map.of(ObjectNames.SERVER_CONTAINER, ContainerSize.read(Doc.of(resources)));
+    return new ResizeNote("other", cluster.now(), 1, touched, Optional.empty());
+  }
+
+  @Test
+  void secondEditAlsoSetsBackWhatOnlyTheFirstHasChanged() {
+    String first = LARGE.replace("500m", "900m");
+    cluster.withSpec(spec(LARGE, "{}"));
+    cluster.pod(FIRST).sized(size(first, first, "", Optional.of(abandoned(first))));
+
+    ResizeNote next = ResizeNote.read(((WriteStep.Annotate) stepsOnPods().getFirst()).value());
+    cluster.pod(FIRST).sized(size(first, first, "", Optional.of(next)));
+
+    assertThat(change().orElseThrow().isInEffect()).isFalse();
+    assertThat(change().orElseThrow().describe()).contains("requests.cpu 500m");
+  }
+
+  @Test
+  void limitFromALimitRangeDoesNotCountAsRemoved() {
+    String withDefault = "{requests: {cpu: 500m}, limits: {cpu: 4, memory: %s}}";
+    cluster
+        .pod(FIRST)
+        .sized(
+            size(
+                withDefault.formatted("3Gi"),
+                withDefault.formatted("2Gi"),
+                DEFERRED,
+                Optional.of(abandoned("{limits: {memory: 3Gi}}"))));
+
+    assertThat(change().orElseThrow().avoidsRestart()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"599, false", "600, true"})
+  void refusedResizeIsTriedAgainIfThePodIsStillThere(int seconds, boolean avoidsRestart) {
+    cluster.withSpec(spec(LARGE, "{}"));
+    cluster.pod(FIRST).sized(size(SMALL, SMALL, "", Optional.of(note(seconds, 3).refused("no"))));
+
+    assertThat(change().orElseThrow().avoidsRestart()).isEqualTo(avoidsRestart);
+  }
+
+  @Test
+  void emptySectionDoesNotReplaceAPodThatLoadsItsRecords() {
+    cluster.withSpec(spec(SMALL, "{aerospikeConfig: {mod-lua: {}}}"));
+    cluster.pod(FIRST).server(ServerContainerState.RUNNING).unreachable();
+
+    assertThat(DynamicConfigPlan.podsWithoutRestart(cluster.observed()))
+        .containsExactlyInAnyOrderElementsOf(cluster.podNames());
   }
 
   @Test
@@ -274,7 +330,7 @@ class InPlaceChangeTest {
   @CsvSource({
     "FORBIDDEN, true",
     "NOT_FOUND, true",
-    "QUOTA_EXCEEDED, true",
+    "QUOTA_EXCEEDED, false",
     "API_SERVER_ERROR, false"
   })
   void refusalIsNotedOnThePod(FailureReason reason, boolean isRefusal) {

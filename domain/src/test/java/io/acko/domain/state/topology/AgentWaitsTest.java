@@ -12,6 +12,7 @@ import io.acko.domain.observation.AgentWait;
 import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.ServerContainerState;
 import io.acko.domain.spec.ClusterSpec;
+import io.acko.domain.spec.Rack;
 import io.acko.domain.status.Problem;
 import java.time.Duration;
 import java.util.Map;
@@ -54,7 +55,7 @@ class AgentWaitsTest {
         "{podSpec: {hostNetwork: true}, aerospikeConfig: {network: {service: {port: %d}}}}";
     JsonObject spec = Clusters.specDocument(3).overlaidBy(Doc.of(edit.formatted(service)));
 
-    assertThat(AgentPort.of(ClusterSpec.read(spec))).isEqualTo(agent);
+    assertThat(AgentPort.of(ClusterSpec.read(spec), Rack.IMPLICIT)).isEqualTo(agent);
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.acko.domain.observation.StartupFiles;
 import io.acko.domain.pod.PodIdentity;
 import io.acko.domain.pod.PodPaths;
 import io.acko.domain.pod.migration.HoldDeadline;
+import io.acko.domain.pod.migration.MigrationSetting;
 import io.acko.domain.pod.migration.MigrationTimes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -301,6 +302,17 @@ class MigrationAgentTest {
     }
 
     @Test
+    void sleepThatAnAdministratorSetsEndsTheHigherSpeedAndStays() throws Exception {
+      run("fast");
+      letSecondsPass(2);
+
+      node.namespaces().forEach(name -> node.set(MigrationSetting.sleepOf(name), 900));
+
+      letSecondsPass(60);
+      run("is 4/1/900");
+    }
+
+    @Test
     void speedStaysWhileAMemberIsUnknown() throws Exception {
       run("defaults; migrating 3 B");
 
@@ -329,7 +341,7 @@ class MigrationAgentTest {
     void fullDiskDoesNotStopTheAgent() throws Exception {
       pod.isDiskFull = true;
 
-      run("away; migrating 3 C; is own; fast; stable 2 B; is default");
+      run("away; migrating 3 C; is own; defaults; migrating 2 B; is default");
     }
 
     @Test

@@ -124,6 +124,7 @@ class PodMappingTest {
                 Map.of("acko.io/rack", "2", "controller-revision-hash", "db-2-abc"),
                 new PodSize(
                     "",
+                    Optional.empty(),
                     Map.of("aerospike-server", ContainerSize.NONE),
                     Map.of(),
                     Set.of(),
