@@ -61,7 +61,7 @@ final class AdaptSpeed implements AutoCloseable {
     }
     if (!speed.equals(before)) {
       String cause = steps.harm().map(", because "::concat).orElse("");
-      carryOut.test(List.of(new MigrationAction.Log("migrating with " + speed.text() + cause)));
+      ports.log().say(MigrationActions.LOG_PREFIX + "migrating with " + speed.text() + cause);
     }
     return applied.isPresent();
   }

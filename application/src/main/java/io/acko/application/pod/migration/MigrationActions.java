@@ -18,6 +18,8 @@ import java.util.Optional;
 
 /** Carries out the decisions of the migration agent, and keeps its state in memory and on disk. */
 final class MigrationActions {
+  static final String LOG_PREFIX = "aerospike-migrations: ";
+
   private final PodPorts ports;
   private final String path;
   private MigrationStateFile saved;
@@ -61,7 +63,7 @@ final class MigrationActions {
       case UndoChanges() -> undoChanges(server);
       case ReplaceLimit replacement -> replaceLimit(replacement, server);
       case Log(String line) -> {
-        ports.log().say("aerospike-migrations: " + line);
+        ports.log().say(LOG_PREFIX + line);
         yield true;
       }
     };
