@@ -371,7 +371,7 @@ class PlanClusterTest {
   }
 
   @Test
-  void changeWithoutEffectNeedsRestartUnlessEnabled() {
+  void changeWithoutEffectRestartsNothing() {
     ClusterSpec same = spec(3, config -> service(config, "migrate-threads", JsonValue.of(1)));
 
     assertThat(preview(completed(), dynamic(same)).pods())
@@ -379,7 +379,7 @@ class PlanClusterTest {
         .containsOnly(Action.RECONFIGURE);
     assertThat(preview(completed(), same).pods())
         .extracting(PodImpact::action)
-        .containsOnly(Action.RESTART);
+        .containsOnly(Action.RECONFIGURE);
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +62,25 @@ class ForecastTest {
     assertThat(tight.breaches().stream().map(Usage::limit).distinct().toList())
         .isEqualTo(applies(limit, kind) ? List.of(limit) : List.of());
     assertThat(tight.remedies().isEmpty()).isEqualTo(!applies(limit, kind));
+  }
+
+  @Test
+  void estimatesTheDataThatAChangeMoves() {
+    ClusterCapacity cluster = cluster(Limit.USED, WIDE);
+    Layout layout = cluster.layout();
+    Function<Layout, String> moved =
+        after -> MovedData.between(cluster, cluster.with(after)).text();
+
+    assertThat(MovedData.ofRestart(cluster, "c").text())
+        .isEqualTo("40.0 GiB in 40,000,000 records");
+    assertThat(moved.apply(layout.without(LAST))).isEqualTo("20.0 GiB in 20,000,000 records");
+    assertThat(moved.apply(layout.withMore(List.of("d"))))
+        .isEqualTo("15.0 GiB in 15,000,000 records");
+    assertThat(moved.apply(layout.withReplicas(Map.of(NAME, 3))))
+        .isEqualTo("30.0 GiB in 30,000,000 records");
+    assertThat(MovedData.ofRestart(cluster.with(layout.withReplicas(Map.of(NAME, 1))), "c"))
+        .isEqualTo(MovedData.NONE);
+    assertThat(new MovedData(7, 1_000).text()).isEqualTo("1 MiB in 7 records");
   }
 
   private static boolean applies(Limit limit, Kind kind) {

@@ -125,7 +125,7 @@ class PodMappingTest {
                 new PodSize(
                     "",
                     Optional.empty(),
-                    Map.of("aerospike-server", ContainerSize.NONE),
+                    Map.of("aerospike-server", ContainerSize.NONE, "sidecar", ContainerSize.NONE),
                     Map.of(),
                     Set.of(),
                     false,
