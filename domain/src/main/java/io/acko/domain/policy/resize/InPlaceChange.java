@@ -69,6 +69,8 @@ public record InPlaceChange(
         .spec()
         .rack(pod.rack())
         .filter(_ -> !pod.terminating() && pod.nodeName().isPresent())
+        // A webhook that has removed the hash would also remove the one that the operator records.
+        .filter(_ -> !pod.revision().podSpecHash().isEmpty())
         .flatMap(
             rack ->
                 RackTopology.of(observed)

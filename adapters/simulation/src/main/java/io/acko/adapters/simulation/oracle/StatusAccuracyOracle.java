@@ -242,23 +242,25 @@ public final class StatusAccuracyOracle implements Oracle {
   }
 
   /**
-   * Whether the pod has the labels and annotations of its template, except those that restart no
-   * pod.
+   * Whether the pod has no unfinished resize, and has the labels and annotations of its template,
+   * except those that restart no pod.
    */
   private static boolean isAsTemplate(StoredObject pod, ObservedCluster view) {
-    return view.objects().values().stream()
-        .filter(object -> object.ref().kind() == ObjectKind.STATEFUL_SET)
-        .filter(set -> pod.owner().equals(Optional.of(set.uid())))
-        .map(set -> set.body().map("spec").map("template").map("metadata"))
-        .allMatch(
-            desired ->
-                containsAll(pod.metadata().map("labels"), desired.map("labels"))
-                    && containsAll(
-                        pod.metadata().map("annotations"),
-                        desired
-                            .map("annotations")
-                            .without(ObjectNames.BLOCKED_NODES)
-                            .without(ObjectNames.TEMPLATE_HASH)));
+    return pod.pod().resize().isEmpty()
+        && view.objects().values().stream()
+            .filter(object -> object.ref().kind() == ObjectKind.STATEFUL_SET)
+            .filter(set -> pod.owner().equals(Optional.of(set.uid())))
+            .map(set -> set.body().map("spec").map("template").map("metadata"))
+            .allMatch(
+                desired ->
+                    containsAll(pod.metadata().map("labels"), desired.map("labels"))
+                        && containsAll(
+                            pod.metadata().map("annotations"),
+                            desired
+                                .map("annotations")
+                                .without(ObjectNames.BLOCKED_NODES)
+                                .without(ObjectNames.TEMPLATE_HASH)
+                                .without(ObjectNames.FIXED_HASH)));
   }
 
   private static boolean containsAll(JsonObject all, JsonObject some) {

@@ -125,16 +125,29 @@ class ChangeInOutageTest {
     cluster.set(MEMORY_LIMIT, "64Gi");
     killOriginalPods(ages, lifeSeconds, 600);
 
-    assertThat(cluster.podUids()).doesNotContainAnyElementsOf(original);
+    assertThat(cluster.env().user().pods()).hasSize(3).allMatch(ChangeInOutageTest::hasHigherLimit);
     assertThat(cluster.awaitReady().records().lost()).isZero();
   }
 
-  /** Kills each server at this age. The kubelet restarts it before the operator can act. */
+  private static boolean hasHigherLimit(StoredObject pod) {
+    return pod.pod().resize().isEmpty()
+        && pod.spec()
+            .objects("containers")
+            .findFirst()
+            .orElseThrow()
+            .map("resources")
+            .map("limits")
+            .has("memory", "64Gi");
+  }
+
+  /**
+   * Kills each server with the old limit at this age. The kubelet restarts it before the operator
+   * can act.
+   */
   private void killOriginalPods(Map<String, Integer> ages, int lifeSeconds, int seconds) {
     for (int i = 0; i < seconds; i++) {
       for (StoredObject pod : cluster.env().user().pods()) {
-        if (original.contains(pod.uid().text())
-            && ages.merge(pod.uid().text(), 1, Integer::sum) >= lifeSeconds) {
+        if (!hasHigherLimit(pod) && ages.merge(pod.uid().text(), 1, Integer::sum) >= lifeSeconds) {
           ages.put(pod.uid().text(), 0);
           cluster.env().kubernetes().crash(pod.key(), Duration.ofMillis(500));
         }

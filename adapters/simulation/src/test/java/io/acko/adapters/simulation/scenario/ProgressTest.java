@@ -93,7 +93,8 @@ class ProgressTest {
     assertThat(errors).hasSizeGreaterThan(2);
     assertThat(errors.get(errors.size() / 2)).as("median error").isLessThan(medianError);
     assertThat(errors.getLast()).as("largest error").isLessThan(0.5);
-    assertThat(written).hasSizeLessThan((int) total.toSeconds() / 15 + 15 * pods.size());
+    // The copy of a pod's records and its fill each get four early writes with an estimate.
+    assertThat(written).hasSizeLessThan((int) total.toSeconds() / 15 + 19 * pods.size());
     assertThat(cluster.status().progress()).isEmpty();
     assertNoWrites();
   }
@@ -177,7 +178,7 @@ class ProgressTest {
 
     assertNoWrites();
     assertThat(progress().orElseThrow().summary())
-        .matches("restarting pod 2 of 4, migrating \\d+ partitions");
+        .matches("restarting pod 2 of 4, migrating \\d+ partitions, [34]\\d% done");
   }
 
   /** Returns the errors of all estimates as shares of the whole change, in ascending order. */

@@ -127,7 +127,7 @@ class RestartedServerTest {
   private static JsonObject onPvc(int threshold, String service) {
     return Doc.of(
         """
-        {size: 3, image: "aerospike:ce-8.1.1.1",
+        {size: 3, image: "aerospike:ce-8.1.1.1", enableDynamicConfigUpdate: false,
          aerospikeConfig: {service: {%s}, namespaces: [{name: test, replication-factor: 2,
            storage-engine: {type: device, file: /data/test.dat, filesize: 1073741824,
              evict-used-pct: %d}}]},
