@@ -40,7 +40,8 @@ class RestartWaiterTest {
     assertThat(result.message()).contains("demo-0-0, demo-0-1, demo-0-2");
     assertThat(cluster.status().phase()).contains(ClusterPhase.COMPLETED);
     assertThat(out.toString())
-        .containsSubsequence("pod 1 of 3", "partitions, about", "pod 2 of 3", "pod 3 of 3")
+        .containsSubsequence(
+            "pod 1 of 3", "partitions, ", "% done, about", "pod 2 of 3", "pod 3 of 3")
         .doesNotContain("\r", "\033", "[-");
     assertThat(out.toString())
         .contains("Waiting for demo-0-1 to become ready and for migrations to finish")

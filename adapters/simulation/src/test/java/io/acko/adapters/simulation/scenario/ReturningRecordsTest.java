@@ -101,7 +101,6 @@ class ReturningRecordsTest {
 
   @Test
   void oneEditOfTheSettingsIsEnoughIfNoPodCanBeAdded() {
-    String onePodPerNode = "{\"spec\":{\"podSpec\":{\"multiPodPerHost\":false}}}";
     cluster.spec().keep(true);
     cluster.env().kubernetes().setNodes(List.of("host-a", "host-b", "host-c"));
     start();
@@ -109,7 +108,7 @@ class ReturningRecordsTest {
     write("old", 22);
     truncate("old");
     write("new", 22);
-    cluster.patch(onePodPerNode).advance(SETTLING);
+    upgrade();
     Advice advice = problem(Reason.DATA_USED_PCT).advice();
     assertThat(advice.action()).contains("set filesize", "onPlannedRestart to Refill");
 
