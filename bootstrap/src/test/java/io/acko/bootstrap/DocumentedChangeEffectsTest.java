@@ -39,6 +39,7 @@ class DocumentedChangeEffectsTest {
   private static final Set<ChangeEffect> RESTARTS =
       EnumSet.of(
           ChangeEffect.RESTART,
+          ChangeEffect.RESIZE,
           ChangeEffect.PARAMETER,
           ChangeEffect.TEMPLATE,
           ChangeEffect.SIZE,

@@ -7,6 +7,7 @@ import java.util.Locale;
 public enum ChangeEffect implements ApiEnum {
   LIVE("applied without restarting pods"),
   RESTART("causes a rolling restart, with safety checks before each pod"),
+  RESIZE("applied to the running pods if Kubernetes can resize them; otherwise a rolling restart"),
   SIZE("adds pods in steps; removes them one at a time, with safety checks"),
   HIBERNATION("stops all pods and keeps their PVCs, or starts them again with their data"),
   RACKS("adds a rack in steps; removes a rack one pod at a time, with safety checks"),

@@ -39,6 +39,7 @@ final class DocumentedEffects {
               ObservedEffect.LATER,
               ObservedEffect.STATUS);
       case RESTART, TEMPLATE -> EnumSet.of(ObservedEffect.ROLL);
+      case RESIZE -> EnumSet.of(ObservedEffect.OBJECTS, ObservedEffect.ROLL);
       case SIZE, HIBERNATION -> EnumSet.of(ObservedEffect.SCALE);
       case RACKS -> EnumSet.of(ObservedEffect.RACKS);
       case PARAMETER -> EnumSet.of(ObservedEffect.DYNAMIC_CONFIG, ObservedEffect.ROLL);
