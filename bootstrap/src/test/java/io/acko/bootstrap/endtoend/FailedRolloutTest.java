@@ -27,7 +27,11 @@ class FailedRolloutTest {
     try (OperatorFixture rig = OperatorFixture.withAcceleratedTiming(controlPlane, HOOKS);
         ClusterUnderLoad cluster = ClusterUnderLoad.start(rig, ClusterUnderLoad.yaml())) {
       cluster.change(
-          ClusterUnderLoad.yaml("    service:\n", "    service:\n      proto-fd-max: 424242\n"));
+          ClusterUnderLoad.yaml(
+              "  size: 3\n",
+              "  size: 3\n  enableDynamicConfigUpdate: false\n",
+              "    service:\n",
+              "    service:\n      proto-fd-max: 424242\n"));
 
       rig.awaitStatus(
           ClusterUnderLoad.NAME,

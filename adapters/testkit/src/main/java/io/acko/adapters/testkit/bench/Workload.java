@@ -55,6 +55,7 @@ enum Workload {
     spec:
       size: %d
       image: aerospike:ce-8.1.1.1
+      enableDynamicConfigUpdate: false
       rackConfig:
         racks: [%s]
       podSpec:
