@@ -697,7 +697,9 @@ spec:
                 type: "boolean"
               enableDynamicConfigUpdate:
                 description: "Apply changes of dynamic parameters to the running Aerospike\
-                  \ nodes without a restart. Defaults to false."
+                  \ nodes without a restart. Defaults to true, unless the spec has\
+                  \ a canary or maintenance windows, or the cluster was created before\
+                  \ release 0.3.0."
                 type: "boolean"
               enableRackIDOverride:
                 description: "Accepted for compatibility with ACKO; has no effect."
@@ -786,13 +788,12 @@ spec:
                     maxLength: 4096
                     type: "string"
                   migrationSpeed:
-                    description: "The speed of migrations during restarts, drains\
-                      \ and scaling. Auto raises the speed, unless an Aerospike namespace\
-                      \ has more than 1 GiB on disk, not counting replicas. Fast raises\
-                      \ the speed further, for any amount of data. Unchanged keeps\
-                      \ the configured speed. The speed is never raised if aerospikeConfig\
-                      \ sets migrate-threads, migrate-max-num-incoming or migrate-sleep.\
-                      \ Defaults to Auto."
+                    description: "How fast partitions migrate. With Auto, each pod\
+                      \ raises the speed in steps, and lowers it when a disk falls\
+                      \ behind or requests become slower. Fast accepts slower requests.\
+                      \ Unchanged keeps the configured speed. The speed is never raised\
+                      \ if aerospikeConfig sets migrate-threads, migrate-max-num-incoming\
+                      \ or migrate-sleep. Defaults to Auto."
                     enum:
                     - "Auto"
                     - "Fast"
@@ -7156,6 +7157,10 @@ spec:
                     description: "Time from which the migration rate is measured."
                     format: "date-time"
                     type: "string"
+                  percentDone:
+                    description: "Finished share of the change, in percent."
+                    format: "int32"
+                    type: "integer"
                   podStartTime:
                     description: "Time at which the work on the current pod began."
                     format: "date-time"
