@@ -175,7 +175,7 @@ class NoFallbackTest {
   void editedTemplateIsPlannedWithTheResyncAnnotation() throws IOException {
     String current =
         Files.readString(Path.of("samples/templated.yaml")).replace("factor: 2", "factor: 1");
-    String edited = current.replace("cpu: 100m", "cpu: 200m");
+    String edited = current.replace("ce-8.2.0.2", "ce-8.2.0.3");
     String resynced =
         edited.replace(
             "name: templated", "name: templated\n  annotations: {acko.io/resync-template: 'true'}");
@@ -183,7 +183,7 @@ class NoFallbackTest {
     String plan = "plan - --no-simulation --from " + from;
 
     assertThat(run(edited, plan).out()).contains("no spec changes");
-    assertThat(run(resynced, plan).out()).contains("200m", "verdict: COULD LOSE DATA");
+    assertThat(run(resynced, plan).out()).contains("ce-8.2.0.3", "verdict: COULD LOSE DATA");
     assertFails(run(current + NEXT + resynced, "plan - --simulate"), 2, "a second version");
     Files.writeString(from, current.substring(current.indexOf(NEXT)));
     assertFails(run(resynced, plan), 2, "does not have the current version");
