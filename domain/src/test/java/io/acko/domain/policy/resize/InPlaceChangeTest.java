@@ -2,16 +2,12 @@ package io.acko.domain.policy.resize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
-import io.acko.domain.TestCluster;
 import io.acko.domain.failure.Failure;
 import io.acko.domain.failure.FailureReason;
-import io.acko.domain.json.JsonObject;
 import io.acko.domain.json.JsonPrinter;
 import io.acko.domain.manifest.PodShape;
 import io.acko.domain.observation.ContainerSize;
-import io.acko.domain.observation.ObservedCluster;
 import io.acko.domain.observation.PodSize;
 import io.acko.domain.observation.ResizeNote;
 import io.acko.domain.observation.ServerContainerState;
@@ -19,12 +15,9 @@ import io.acko.domain.plan.StepOutcome;
 import io.acko.domain.plan.WriteStep;
 import io.acko.domain.spec.ClusterDefaults;
 import io.acko.domain.spec.ClusterSpec;
-import io.acko.domain.spec.ObjectKind;
 import io.acko.domain.spec.ObjectNames;
 import io.acko.domain.spec.Rack;
 import io.acko.domain.state.dynamicconfig.DynamicConfigPlan;
-import io.acko.domain.state.topology.PodSpecHash;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -33,66 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class InPlaceChangeTest {
-  private static final String FIRST = "demo-0-2";
-  private static final String SMALL = "{requests: {cpu: 500m}, limits: {memory: 2Gi}}";
-  private static final String LARGE = "{requests: {cpu: 500m}, limits: {memory: 3Gi}}";
-  private static final String DEFERRED =
-      "{type: PodResizePending, status: True, reason: Deferred, message: no room}";
-
-  private TestCluster cluster = running(SMALL);
-
-  private static ClusterSpec spec(String resources, String more) {
-    String podSpec = "{podSpec: {aerospikeContainer: {resources: %s}}}".formatted(resources);
-    return ClusterSpec.read(
-        Clusters.specDocument(3).overlaidBy(Doc.of(podSpec)).overlaidBy(Doc.of(more)));
-  }
-
-  private static TestCluster running(String resources) {
-    ClusterSpec spec = spec(resources, "{}");
-    TestCluster cluster = TestCluster.stable(spec);
-    cluster.status(cluster.status().withAppliedSpec(spec.document()));
-    cluster
-        .podNames()
-        .forEach(
-            pod ->
-                cluster
-                    .pod(pod)
-                    .on("node-" + pod)
-                    .sized(size(resources, resources, "", Optional.empty())));
-    return cluster;
-  }
-
-  private static PodSize size(
-      String requested, String inEffect, String condition, Optional<ResizeNote> note) {
-    JsonObject annotations =
-        JsonObject.build().putText(ResizeNote.ANNOTATION, note.map(ResizeNote::text)).build();
-    return PodSize.read(
-        Doc.of(
-                """
-                {spec: {containers: [{name: aerospike-server, resources: %s}]},
-                 status: {conditions: [%s], containerStatuses: [{name: aerospike-server, resources: %s}]}}"""
-                    .formatted(requested, condition, inEffect))
-            .with("metadata", JsonObject.of("annotations", annotations)));
-  }
-
-  private Optional<InPlaceChange> change() {
-    ObservedCluster observed = cluster.observed();
-    return InPlaceChange.of(observed, observed.pod(FIRST).orElseThrow(), cluster.now());
-  }
-
-  private ResizeNote note(int secondsAgo, int attempt) {
-    String hash = PodSpecHash.digest(cluster.spec(), Rack.IMPLICIT);
-    return new ResizeNote(
-        hash, cluster.now().minusSeconds(secondsAgo), attempt, Map.of(), Optional.empty());
-  }
-
-  private List<WriteStep> stepsOnPods() {
-    return cluster.reconcile().plan().steps().stream()
-        .filter(step -> step.target().kind() == ObjectKind.POD)
-        .toList();
-  }
-
+class InPlaceChangeTest extends ResizeFixture {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -203,47 +137,6 @@ class InPlaceChangeTest {
     change.obstacle().ifPresent(text -> assertThat(text).contains(obstacle));
   }
 
-  @Test
-  void notesRequestsAwaitsAndOnlyThenRecordsOnePod() {
-    cluster.withSpec(spec(LARGE, "{}"));
-    assertThat(stepsOnPods())
-        .singleElement()
-        .isInstanceOfSatisfying(
-            WriteStep.Annotate.class, step -> assertThat(step.target().name()).isEqualTo(FIRST));
-
-    cluster.pod(FIRST).sized(size(SMALL, SMALL, "", Optional.of(note(1, 1))));
-    assertThat(stepsOnPods())
-        .singleElement()
-        .isInstanceOfSatisfying(
-            WriteStep.ResizePod.class,
-            step ->
-                assertThat(step.spec())
-                    .isEqualTo(
-                        Doc.of(
-                            "{containers: [{name: aerospike-server, resources: {requests: {memory: 3Gi}, limits: {memory: 3Gi}}}]}")));
-
-    cluster
-        .pod(FIRST)
-        .sized(
-            size(
-                LARGE,
-                LARGE,
-                "{type: PodResizeInProgress, status: True}",
-                Optional.of(note(1, 1))));
-    assertThat(stepsOnPods()).isEmpty();
-    assertThat(cluster.status().phaseReason())
-        .contains("Waiting for the kubelet to give " + FIRST, "limits.memory 3Gi");
-
-    cluster.pod(FIRST).sized(size(LARGE, LARGE, "", Optional.of(note(1, 1))));
-    assertThat(stepsOnPods())
-        .singleElement()
-        .isInstanceOfSatisfying(
-            WriteStep.MergeMetadata.class,
-            step ->
-                assertThat(step.metadata().text("annotations", ObjectNames.POD_SPEC_HASH))
-                    .contains(note(0, 1).podSpecHash()));
-  }
-
   @ParameterizedTest
   @CsvSource({"false, true", "true, false"})
   void revertAvoidsARestartUnlessTheRaiseIsInEffect(boolean isRaised, boolean avoidsRestart) {
@@ -304,26 +197,6 @@ class InPlaceChangeTest {
 
     assertThat(DynamicConfigPlan.podsWithoutRestart(cluster.observed()))
         .containsExactlyInAnyOrderElementsOf(cluster.podNames());
-  }
-
-  @Test
-  void killedServerIsResizedWhileItLoadsAndReplacedWhileItIsDown() {
-    cluster.withSpec(spec(LARGE, "{}"));
-
-    cluster
-        .pod("demo-0-0")
-        .restartContainer()
-        .restartContainer()
-        .server(ServerContainerState.RUNNING)
-        .unreachable();
-    assertThat(stepsOnPods())
-        .singleElement()
-        .matches(
-            step -> step instanceof WriteStep.Annotate && step.target().name().equals("demo-0-0"));
-
-    cluster.pod("demo-0-0").down("OOMKilled");
-    assertThat(InPlaceChange.podsWithoutRestart(cluster.safety()))
-        .containsExactly(FIRST, "demo-0-1");
   }
 
   @ParameterizedTest

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  */
 @EndToEnd
 @EnabledIfSystemProperty(named = "bench.records", matches = "[0-9]+")
-class ChangeBenchmark {
+class ChangeBenchmarkE2E {
   private static final String SPEC =
       """
       size: 3
