@@ -8,6 +8,7 @@ import java.util.PrimitiveIterator;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * fails only if a record is lost.
  */
 @EndToEnd
+@Tag("nightly")
 @EnabledIfSystemProperty(named = "bench.records", matches = "[0-9]+")
 class ChangeBenchmarkE2E {
   private static final String SPEC =
