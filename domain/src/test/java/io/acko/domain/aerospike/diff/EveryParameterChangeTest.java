@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.aerospike.conffile.ConfFile;
 import io.acko.domain.aerospike.config.TestConfig;
+import io.acko.domain.aerospike.info.CommitLevel;
 import io.acko.domain.aerospike.info.SetConfigCommand;
 import io.acko.domain.aerospike.parameter.ConfigParameter;
 import io.acko.domain.aerospike.parameter.ParameterTable;
@@ -67,7 +68,9 @@ class EveryParameterChangeTest {
     ConfFile without =
         ConfigValidations.of(TestConfig.of(row.context(), "absent", JsonValue.of("x")).config())
             .conf();
-    assertThat(between(without, conf(row, fallback)).impact()).isEqualTo(ChangeImpact.NONE);
+    // Without the commit level in the spec, a pod uses its own value instead of the default.
+    assertThat(between(without, conf(row, fallback)).impact())
+        .isEqualTo(row.name().equals(CommitLevel.SETTING) ? expected(row) : ChangeImpact.NONE);
     ConfigChangeSet change = between(conf(row, other), without);
     assertThat(change.impact()).isEqualTo(expected(row));
     if (change.impact() == ChangeImpact.DYNAMIC) {
