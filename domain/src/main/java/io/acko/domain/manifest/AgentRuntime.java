@@ -6,7 +6,7 @@ import io.acko.domain.json.JsonObjectBuilder;
 import io.acko.domain.json.JsonValue;
 import io.acko.domain.json.Quantity;
 import io.acko.domain.pod.AgentCommand;
-import io.acko.domain.pod.migration.MigrationTimes;
+import io.acko.domain.pod.witness.Doubt;
 import io.acko.domain.spec.ObjectNames;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -43,10 +43,10 @@ public final class AgentRuntime {
   private static final String DIRECTORY = ObjectNames.AGENT_DIRECTORY;
 
   /**
-   * The hook needs this long only if its own server is slow and another one does not confirm a
-   * hold. The limit keeps a frozen agent from using up the pod's grace period.
+   * The hook exceeds its waits by this much only if its own server is slow and another one does not
+   * confirm a hold. The limit keeps a frozen agent from using up the pod's grace period.
    */
-  private static final Duration LEAVE_TIMEOUT = MigrationTimes.HOOK_TIMEOUT.plusSeconds(10);
+  private static final Duration LEAVE_MARGIN = Duration.ofSeconds(10);
 
   static final List<String> SERVER_COMMAND =
       List.of("bash", DIRECTORY + "/" + SUPERVISOR, "/usr/bin/asd", "--foreground");
@@ -111,11 +111,13 @@ public final class AgentRuntime {
   }
 
   /** Returns the {@code lifecycle} of the server container. */
-  static JsonObject lifecycle() {
+  static JsonObject lifecycle(Duration gracePeriod) {
+    Duration wait = Doubt.waitBeforeStop(gracePeriod);
     String[] hook =
         Stream.concat(
-                Stream.of("timeout", "-s", "KILL", String.valueOf(LEAVE_TIMEOUT.toSeconds())),
-                command(AgentCommand.LEAVE, List.of()).stream())
+                Stream.of(
+                    "timeout", "-s", "KILL", String.valueOf(wait.plus(LEAVE_MARGIN).toSeconds())),
+                command(AgentCommand.LEAVE, List.of(String.valueOf(wait.toSeconds()))).stream())
             .toArray(String[]::new);
     return JsonObject.of("preStop", JsonObject.of("exec", ManifestFragments.exec(hook)));
   }

@@ -297,7 +297,7 @@ public record PodTemplate(
         .put("startupProbe", ServerProbes.startup(names, port, probes))
         .put("readinessProbe", ServerProbes.readiness(names, port, probes))
         .put("livenessProbe", ServerProbes.liveness(port, probes))
-        .put("lifecycle", AgentRuntime.lifecycle())
+        .put("lifecycle", AgentRuntime.lifecycle(spec.pod().terminationGracePeriod()))
         .put("env", withAgentPort(variables))
         .put("volumeMounts", layout.serverMounts(directories))
         .putUnlessEmpty("volumeDevices", layout.serverDevices())

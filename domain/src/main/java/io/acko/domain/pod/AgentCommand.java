@@ -21,7 +21,7 @@ public enum AgentCommand {
    * requests the last check before the server's SIGTERM.
    */
   WATCH,
-  /** The {@code preStop} hook. */
+  /** The {@code preStop} hook. Its argument is how many seconds it may wait for a doubt to end. */
   LEAVE,
   /** Runs after an orderly shutdown of the server. The arguments are the lines of the order. */
   AFTER_SHUTDOWN;

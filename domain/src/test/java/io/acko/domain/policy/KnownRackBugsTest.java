@@ -48,14 +48,14 @@ class KnownRackBugsTest {
         .toList();
   }
 
-  /** The hook waits only for a hold, and a short grace period gets none. */
+  /** The hook waits only for a hold or a doubt, and a short grace period gets none. */
   @Test
   @Tag("F028")
   void hookLeavesTimeToFlushAndShortGracePeriodWarns() {
     JsonObject pod = templates(Clusters.spec(3)).getFirst().map("spec");
     JsonObject server = pod.list("containers").maps().getFirst();
     assertThat(server.map("lifecycle").map("preStop").map("exec").list("command").texts())
-        .endsWith("leave")
+        .endsWith("leave", "30")
         .noneMatch(word -> word.contains("sleep"));
     JsonObject brief =
         Doc.of(

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
  */
 public final class KeepWitness implements PodTask<Boolean> {
   private static final Duration PERIOD = Duration.ofSeconds(1);
-  private static final String STABLE_KEY = "cluster-stable:ignore-migrations=false";
 
   private final PodPorts ports;
   private final OwnServer server;
@@ -160,7 +159,7 @@ public final class KeepWitness implements PodTask<Boolean> {
   /** Returns whether the notes of the namespace are up to date. */
   private boolean checkWrites(NamespaceKeeper keeper, int minimum) {
     if (keeper.isInDoubt()) {
-      keeper.examineDoubt(cluster, cluster.isStill(server.ask(STABLE_KEY).clusterKey()));
+      keeper.examineDoubt(cluster, cluster.isStill(server.ask(OwnServer.STABLE_KEY).clusterKey()));
     }
     InfoReply reply = server.ask("namespace/" + keeper.namespace().name());
     // An error has no fields, so it does not show that each write has all its replicas.
@@ -181,7 +180,7 @@ public final class KeepWitness implements PodTask<Boolean> {
     if (!attempts.arePending(minimum)) {
       return true;
     }
-    InfoReply reply = server.ask(STABLE_KEY);
+    InfoReply reply = server.ask(OwnServer.STABLE_KEY);
     if (reply.clusterKey().isPresent()) {
       attempts = attempts.after(() -> new RecordWitness(ports).run());
       return !attempts.arePending(minimum);

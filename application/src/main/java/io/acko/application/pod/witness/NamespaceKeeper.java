@@ -69,6 +69,7 @@ final class NamespaceKeeper {
     if (!announced.equals(Optional.of(next))
         && new AgentNotes(ports).expect(namespace.name(), next)) {
       announced = Optional.of(next);
+      ports.log().say("aerospike-surplus: namespace " + namespace.name() + " " + next.text());
     }
   }
 

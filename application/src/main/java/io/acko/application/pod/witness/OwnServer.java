@@ -16,6 +16,9 @@ final class OwnServer {
   /** Returns the key of the server's cluster, also while it migrates. */
   static final String CLUSTER_KEY = "cluster-stable:ignore-migrations=true";
 
+  /** Returns that key only if the server has nothing to migrate. */
+  static final String STABLE_KEY = "cluster-stable:ignore-migrations=false";
+
   private final PodPorts ports;
   private final Duration timeout;
   private Optional<PodNetwork.Connection> connection = Optional.empty();

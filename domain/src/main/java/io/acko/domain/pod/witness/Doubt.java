@@ -1,5 +1,6 @@
 package io.acko.domain.pod.witness;
 
+import io.acko.domain.pod.migration.MigrationTimes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,8 +33,23 @@ public record Doubt(
   /** A doubt that is open for this long in a stable cluster may not end by itself. */
   public static final Duration LASTING = Duration.ofMinutes(1);
 
+  /** Covers the quiet time, and some comparisons on a busy machine. */
+  private static final Duration LONGEST_WAIT_BEFORE_STOP = Duration.ofSeconds(30);
+
   /** The time between the comparisons of a lasting doubt. Each costs megabytes of responses. */
   private static final Duration SLOW_PERIOD = Duration.ofSeconds(30);
+
+  /**
+   * Returns how long a pod that is told to stop may wait for the end of a doubt, in whole seconds.
+   * The rest of its grace period is for the server's shutdown.
+   */
+  public static Duration waitBeforeStop(Duration gracePeriod) {
+    return Duration.ofSeconds(
+        Math.clamp(
+            gracePeriod.toSeconds() / 2,
+            MigrationTimes.HOOK_TIMEOUT.toSeconds(),
+            LONGEST_WAIT_BEFORE_STOP.toSeconds()));
+  }
 
   static Doubt begin(String clusterKey, StoredWitness replaced, boolean isExcusable, Duration now) {
     return new Doubt(

@@ -142,6 +142,12 @@ class LateDeleteWatchTest {
     assertThat(step.next().doubt()).isPresent();
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, 5", "10, 5", "45, 22", "60, 30", "3600, 30"})
+  void stopWaitsForADoubtWithinHalfOfTheGracePeriod(int grace, int wait) {
+    assertThat(Doubt.waitBeforeStop(Duration.ofSeconds(grace))).hasSeconds(wait);
+  }
+
   @Test
   void serverWithoutAClusterKeepsItsLastOne() {
     assertThat(CLUSTER.lost(at(150)))

@@ -9,6 +9,7 @@ import io.acko.domain.pod.start.OrderLines;
 import io.acko.domain.pod.start.StartOrder;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,9 +85,15 @@ final class Agent {
       case REFILL -> InitContainers.refill(ports, arguments);
       case PREPARE -> withServer(() -> Prepare.run(ports, out));
       case WATCH -> withOrder(arguments, order -> new Watch(ports, order, in, out).run());
-      case LEAVE -> withServer(() -> Stop.leave(ports));
+      case LEAVE -> leave(String.join(" ", arguments));
       case AFTER_SHUTDOWN -> withOrder(arguments, order -> Stop.afterShutdown(ports, order));
     };
+  }
+
+  private int leave(String seconds) throws InterruptedException {
+    return seconds.matches("[0-9]{1,5}")
+        ? withServer(() -> Stop.leave(ports, Duration.ofSeconds(Long.parseLong(seconds))))
+        : refuse("the argument must be the longest wait in seconds");
   }
 
   private interface ServerCommand {

@@ -7,7 +7,6 @@ import io.acko.application.pod.start.RecordShutdown;
 import io.acko.application.pod.witness.AwaitRefutation;
 import io.acko.application.pod.witness.RecordWitness;
 import io.acko.domain.api.PersistedKey;
-import io.acko.domain.pod.migration.MigrationTimes;
 import io.acko.domain.pod.start.StartOrder;
 import java.time.Duration;
 
@@ -18,18 +17,20 @@ final class Stop {
   /**
    * Requests the holds, and records the witness meanwhile, because the cluster may have become
    * stable less than a second ago. The pod stops whatever the outcome is.
+   *
+   * @param longestWait for the end of a doubt about a delete
    */
-  static int leave(PodPorts ports) throws InterruptedException {
+  static int leave(PodPorts ports, Duration longestWait) throws InterruptedException {
     if (ports.files().exists(PersistedKey.UNANSWERED.key())) {
       return Agent.SUCCEEDED;
     }
-    Duration deadline = ports.clock().elapsed().plus(MigrationTimes.HOOK_TIMEOUT);
+    Duration deadline = ports.clock().elapsed().plus(longestWait);
     Jobs jobs = new Jobs(ports.log());
     Thread witness =
         jobs.runOnce(
             "witness",
             () -> {
-              RealTimeLoop.run(new AwaitRefutation(ports));
+              RealTimeLoop.run(new AwaitRefutation(ports, longestWait));
               new RecordWitness(ports).run();
             });
     // This job has its own time limit, after which it takes back its requests.

@@ -95,7 +95,7 @@ class AgentCommandsTest {
     ScriptedNode second = new ScriptedNode(2, node.port());
     ScriptedNode third = new ScriptedNode(3, node.port());
 
-    try (AgentContainer hook = start(AgentCommand.LEAVE)) {
+    try (AgentContainer hook = start(AgentCommand.LEAVE, "30")) {
       assertThat(hook.exitCode()).as(hook.log()).isZero();
     } finally {
       second.close();

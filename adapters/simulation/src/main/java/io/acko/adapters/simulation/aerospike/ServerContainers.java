@@ -275,6 +275,10 @@ final class ServerContainers {
             sigterm);
   }
 
+  boolean isHookWaiting(StoredObject pod) {
+    return witnesses.isLeaving(pod);
+  }
+
   /** Kills the processes of a container. The kubelet does not notice that. */
   void kill(StoredObject pod) {
     runOf(pod).ifPresent(run -> run.hasEnded = true);

@@ -140,6 +140,11 @@ public final class SimulatedAerospike implements StoreChange.Listener {
     return !waitsForCluster || server(pod.key()).filter(mesh::hasJoined).isPresent();
   }
 
+  /** Returns whether the preStop hook of a terminating pod waits for the end of a doubt. */
+  public boolean isHookWaiting(StoredObject pod) {
+    return containers.isHookWaiting(pod);
+  }
+
   /** Returns the {@code aerospike.conf} with which the pod's server would start now. */
   public Optional<String> conf(StoredObject pod) {
     return containers.conf(pod);

@@ -13,13 +13,20 @@ import io.acko.application.pod.witness.KeepWitness;
 import io.acko.application.pod.witness.MarkMissedWrites;
 import io.acko.application.pod.witness.NoteLostPartitions;
 import io.acko.application.pod.witness.RecordWitness;
+import io.acko.domain.pod.witness.Doubt;
 import io.acko.domain.spec.ObjectNames;
+import java.time.Duration;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** Runs the jobs that keep a pod's witnesses true, from the start of its server until its stop. */
 final class WitnessKeepers {
   private final ObjectStore store;
   private final SimulatedAgents agents;
+
+  /** The UIDs of the pods whose preStop hook waits for the end of a doubt. */
+  private final Set<String> leaving = new TreeSet<>();
 
   WitnessKeepers(ObjectStore store, SimulatedAgents agents) {
     this.store = store;
@@ -37,18 +44,26 @@ final class WitnessKeepers {
 
   /** Runs the preStop hook's part: the cluster may have become stable less than a second ago. */
   void leave(StoredObject pod, Server server, Runnable then) {
+    Duration longestWait = Doubt.waitBeforeStop(Duration.ofSeconds(pod.gracePeriodSeconds()));
+    leaving.add(pod.uid().text());
     agents.run(
         pod,
         ObjectNames.SERVER_CONTAINER,
         ports -> {
-          PodTask<Boolean> wait = new AwaitRefutation(ports);
+          PodTask<Boolean> wait = new AwaitRefutation(ports, longestWait);
           return () -> server.isRunning() ? wait.step() : new PodTask.Done<>(false);
         },
         () -> true,
         _ -> {
+          leaving.remove(pod.uid().text());
           runOnce(pod, server, ports -> new RecordWitness(ports).run());
           then.run();
         });
+  }
+
+  /** Returns whether the preStop hook of a pod still waits for the end of a doubt. */
+  boolean isLeaving(StoredObject pod) {
+    return leaving.contains(pod.uid().text());
   }
 
   /** Runs just before the server gets its SIGTERM. */

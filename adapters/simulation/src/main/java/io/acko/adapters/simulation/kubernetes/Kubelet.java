@@ -6,6 +6,7 @@ import io.acko.domain.json.JsonObject;
 import io.acko.domain.pod.migration.MigrationTimes;
 import io.acko.domain.spec.ObjectNames;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +59,7 @@ final class Kubelet implements StoreChange.Listener {
   private PodBehavior behavior = PodBehavior.HEALTHY;
   private Function<StoredObject, Optional<ContainerExit>> startupCheck = _ -> Optional.empty();
   private Predicate<StoredObject> joinCheck = _ -> true;
+  private Predicate<StoredObject> isHookWaiting = _ -> false;
 
   /** The number of pod IPs assigned so far. */
   private int addresses;
@@ -74,6 +76,10 @@ final class Kubelet implements StoreChange.Listener {
 
   void delayInitContainersUnless(Predicate<StoredObject> check) {
     mayInitialize = check;
+  }
+
+  void delayEndWhile(Predicate<StoredObject> check) {
+    isHookWaiting = check;
   }
 
   void setPodBehavior(PodBehavior next) {
@@ -427,9 +433,18 @@ final class Kubelet implements StoreChange.Listener {
         least = Collections.min(List.of(most, least.plus(MigrationTimes.HOOK_TIMEOUT)));
       }
       update(pod, state -> state.probed(/* succeeds= */ false, isGated(pod), engine.now()));
+      Instant killed = engine.now().plus(most);
+      engine.after(random.between(least, most), () -> finish(pod, killed));
+    }
+  }
+
+  private void finish(StoredObject pod, Instant killed) {
+    if (isHookWaiting.test(pod) && engine.now().isBefore(killed)) {
+      Duration left = Duration.between(engine.now(), killed);
       engine.after(
-          random.between(least, most),
-          () -> store.finish(StoreWriter.KUBELET, pod.key(), pod.uid()));
+          Collections.min(List.of(left, MigrationTimes.HOOK_TIMEOUT)), () -> finish(pod, killed));
+    } else {
+      store.finish(StoreWriter.KUBELET, pod.key(), pod.uid());
     }
   }
 

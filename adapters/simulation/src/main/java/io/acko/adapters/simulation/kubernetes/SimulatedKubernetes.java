@@ -119,6 +119,11 @@ public final class SimulatedKubernetes {
     kubelet.setJoinCheck(server);
   }
 
+  /** Keeps a terminating pod within its grace period for as long as the check is true. */
+  public void delayEndWhile(Predicate<StoredObject> check) {
+    kubelet.delayEndWhile(check);
+  }
+
   /** Gives new pods only an IPv6 address, with which the server cannot start. */
   public void useIpv6Only() {
     kubelet.useIpv6Only();

@@ -124,7 +124,7 @@ public final class StoredObject {
   }
 
   /** Returns how long this pod may take to stop after a normal deletion. */
-  int gracePeriodSeconds() {
+  public int gracePeriodSeconds() {
     return spec().integer("terminationGracePeriodSeconds").orElse(DEFAULT_GRACE_PERIOD_SECONDS);
   }
 

@@ -47,6 +47,7 @@ public final class SimulationEnvironment {
     kubernetes.setStartupCheck(aerospike::startupFailure);
     aerospike.runIn(kubernetes);
     kubernetes.setJoinCheck(aerospike::passesReadinessProbe);
+    kubernetes.delayEndWhile(aerospike::isHookWaiting);
     operator = new SimulatedOperator(engine, kubernetes, aerospike);
     user = new SimulatedUser(engine, kubernetes.store(), cluster, new SpecBuilder());
     kubernetes.api().add(writeRejections);

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deletes last beside small disturbances, and no such disturbance costs a live record. */
 @SimulationTest
@@ -53,11 +54,12 @@ class BusyClusterScenarioTest {
     cluster.env().aerospike().agents().onLog((_, line) -> log.add(line));
   }
 
-  @Test
-  void podThatIsDeletedSoonAfterAStallRefutesItsDoubtFirst() {
+  @ParameterizedTest(name = "after {0} s")
+  @ValueSource(ints = {2, 11})
+  void podThatIsDeletedSoonAfterAStallRefutesItsDoubtFirst(int seconds) {
     timeOutDeletesOnAllPodsBut(OTHER);
 
-    cluster.advance(Duration.ofSeconds(11)).deletePod(POD).advance(SETTLED).awaitReady();
+    cluster.advance(Duration.ofSeconds(seconds)).deletePod(POD).advance(SETTLED).awaitReady();
 
     assertDeletesHaveLasted();
     assertThat(outlook()).isEqualTo("would stay deleted");
