@@ -19,7 +19,9 @@ run_server() {
     path=${line#* }
     lock_data_file "$path" || { echo "__FILE_IN_USE__ $path"; exit 1; }
   done
-  exec "$@" --config-file "${order[1]}"
+  # Dozens of busy server threads would leave the agent too little CPU time to keep its notes true.
+  # The priority counts only within the container, so the server loses nothing to other pods.
+  exec nice -n 10 "$@" --config-file "${order[1]}"
 }
 
 # The server logs the first rejected write at once, and then one line in each ticker interval.

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.acko.domain.TestCluster;
 import io.acko.domain.aerospike.info.AdminCommand;
+import io.acko.domain.disruption.facts.StalledMigrations;
 import io.acko.domain.plan.WriteStep;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,6 +83,18 @@ class StalledMigrationsTest {
     cluster.pod("demo-0-1").responses().set("statistics/cluster_key", "5EEE");
 
     assertThat(taken(cluster, LONG)).containsExactly("demo-0-0");
+  }
+
+  /** A server of version 8.2 responds to nothing until it has been in a cluster. */
+  @Test
+  void seesTheStallBesideASilentServerThatTheOthersHaveMet() {
+    TestCluster cluster = TestCluster.stable(3);
+    cluster.reconcile();
+    frozen(cluster).pod("demo-0-2").waitingSilently();
+    cluster.reporting("statistics/cluster_size", "2");
+    cluster.reporting("namespace/test/ns_cluster_size", "3");
+
+    assertThat(StalledMigrations.isStalled(cluster.observed())).isTrue();
   }
 
   private static Map.Entry<String, Consumer<TestCluster>> fact(

@@ -150,6 +150,7 @@ public final class KeepWitness implements PodTask<Boolean> {
               ? ClusterSighting.resumed(key.get(), size.get())
               : cluster.joined(key.get(), size.get(), now);
       attempts = WitnessAttempts.DUE;
+      fillAttempts = WitnessAttempts.DUE;
     } else {
       cluster = cluster.lost(now);
     }
@@ -185,9 +186,11 @@ public final class KeepWitness implements PodTask<Boolean> {
       attempts = attempts.after(() -> new RecordWitness(ports).run());
       return !attempts.arePending(minimum);
     }
-    if (reply.text().isPresent() && cluster.key().isPresent() && fillAttempts.arePending(minimum)) {
+    // A server names no key here until it has rebalanced, which takes seconds on a busy machine.
+    // Its statistics show the new cluster at once, so this attempt does not wait for the key.
+    if (reply.text().isPresent() && fillAttempts.arePending(minimum)) {
       fillAttempts = fillAttempts.after(() -> new RecordFillWitness(ports).afterJoin());
-      return !fillAttempts.arePending(minimum);
+      return !fillAttempts.arePending(minimum) || cluster.key().isEmpty();
     }
     return reply.text().isPresent();
   }

@@ -64,6 +64,7 @@ public final class RecordFillWitness {
       return true;
     }
     return MemberQuery.ask(ports, PodIdentity.LOOPBACK)
+        .filter(own -> !FillWitness.isTooEarly(own))
         .map(own -> !FillWitness.isPossible(before.get(), own) || write(before.get(), own))
         .orElse(false);
   }

@@ -42,6 +42,11 @@ public final class FillWitness {
         : Optional.empty();
   }
 
+  /** Returns whether the pod's server has yet to join its first cluster. */
+  public static boolean isTooEarly(MemberReport own) {
+    return own.generation() == 0;
+  }
+
   /** Returns whether the pod's server can still get this witness: it is in its first cluster. */
   public static boolean isPossible(RestartWitness before, MemberReport own) {
     return own.generation() == 1

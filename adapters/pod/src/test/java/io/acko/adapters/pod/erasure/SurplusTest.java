@@ -12,6 +12,7 @@ import io.acko.application.pod.witness.FlushDataFiles;
 import io.acko.application.pod.witness.KeepWitness;
 import io.acko.application.pod.witness.MarkMissedWrites;
 import io.acko.application.pod.witness.NoteLostPartitions;
+import io.acko.application.pod.witness.RecordFillWitness;
 import io.acko.application.pod.witness.RecordWitness;
 import io.acko.domain.observation.LostPartitions;
 import io.acko.domain.pod.PodPaths;
@@ -125,6 +126,23 @@ class SurplusTest extends SurplusCases {
     keeper.step();
 
     assertThat(directory.resolve(WITNESS)).content().contains("late-deletes");
+  }
+
+  @Test
+  void emptyPodGetsItsWitnessWhileItsServerStillRebalances() {
+    nodes.forEach(node -> node.set(WITHOUT_POD));
+    new RecordFillWitness(pod.ports()).beforeStart(List.of("test"));
+    KeepWitness keeper = new KeepWitness(pod.ports());
+    nodes.getFirst().set("cluster_generation=0;cluster_size=0;cluster-stable=ERROR:7:unstable");
+    keeper.step();
+    assertThat(directory.resolve(WITNESS)).doesNotExist();
+
+    String joined = "cluster_size=3;ns_cluster_size=3;cluster_key=C0;cluster_generation=9";
+    nodes.forEach(node -> node.set(joined));
+    nodes.getFirst().set("cluster_generation=1");
+    keeper.step();
+
+    assertThat(directory.resolve(WITNESS)).content().startsWith(POD + " C0 3 test=2");
   }
 
   @Test
