@@ -48,7 +48,7 @@ class KnownRackBugsTest {
         .toList();
   }
 
-  /** The hook waits only for a hold or a doubt, and a short grace period gets none. */
+  /** The hook has no fixed delay, and a short grace period gets no hold. */
   @Test
   @Tag("F028")
   void hookLeavesTimeToFlushAndShortGracePeriodWarns() {

@@ -36,17 +36,19 @@ public record Doubt(
   /** Covers the quiet time, and some comparisons on a busy machine. */
   private static final Duration LONGEST_WAIT_BEFORE_STOP = Duration.ofSeconds(30);
 
+  /** The part of a pod's grace period that stays for a slow hook, and for the server's shutdown. */
+  private static final Duration TIME_TO_SHUT_DOWN = Duration.ofSeconds(30);
+
   /** The time between the comparisons of a lasting doubt. Each costs megabytes of responses. */
   private static final Duration SLOW_PERIOD = Duration.ofSeconds(30);
 
   /**
    * Returns how long a pod that is told to stop may wait for the end of a doubt, in whole seconds.
-   * The rest of its grace period is for the server's shutdown.
    */
   public static Duration waitBeforeStop(Duration gracePeriod) {
     return Duration.ofSeconds(
         Math.clamp(
-            gracePeriod.toSeconds() / 2,
+            gracePeriod.minus(TIME_TO_SHUT_DOWN).toSeconds(),
             MigrationTimes.HOOK_TIMEOUT.toSeconds(),
             LONGEST_WAIT_BEFORE_STOP.toSeconds()));
   }

@@ -143,8 +143,8 @@ class LateDeleteWatchTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 5", "10, 5", "45, 22", "60, 30", "3600, 30"})
-  void stopWaitsForADoubtWithinHalfOfTheGracePeriod(int grace, int wait) {
+  @CsvSource({"0, 5", "30, 5", "45, 15", "60, 30", "3600, 30"})
+  void stopWaitsForADoubtButLeavesTimeToShutDown(int grace, int wait) {
     assertThat(Doubt.waitBeforeStop(Duration.ofSeconds(grace))).hasSeconds(wait);
   }
 

@@ -7,6 +7,7 @@ import io.acko.adapters.pod.RealPod;
 import io.acko.application.pod.PodTask;
 import io.acko.application.pod.erasure.DiscardSurplus;
 import io.acko.application.pod.state.AgentNotes;
+import io.acko.application.pod.witness.AwaitRefutation;
 import io.acko.application.pod.witness.CheckLastDeletes;
 import io.acko.application.pod.witness.FlushDataFiles;
 import io.acko.application.pod.witness.KeepWitness;
@@ -15,6 +16,7 @@ import io.acko.application.pod.witness.NoteLostPartitions;
 import io.acko.application.pod.witness.RecordFillWitness;
 import io.acko.application.pod.witness.RecordWitness;
 import io.acko.domain.observation.LostPartitions;
+import io.acko.domain.observation.NextStart;
 import io.acko.domain.pod.PodPaths;
 import io.acko.domain.pod.witness.ClusterSighting;
 import java.nio.file.Files;
@@ -143,6 +145,31 @@ class SurplusTest extends SurplusCases {
     keeper.step();
 
     assertThat(directory.resolve(WITNESS)).content().startsWith(POD + " C0 3 test=2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"test, A0, true", "other, A0, false", "test, ERROR:7:unstable, false"})
+  void stopWaitsOnlyForADoubtWhoseEndLetsThePodStartEmpty(
+      String allowed, String stable, boolean waits) throws Exception {
+    write("surplus-namespaces", allowed + "\n");
+    nodes.getFirst().set("cluster-stable=" + stable);
+    new AgentNotes(pod.ports()).expect("test", NextStart.IN_DOUBT);
+    AwaitRefutation task = new AwaitRefutation(pod.ports(), Duration.ofSeconds(30));
+
+    assertThat(task.step() instanceof PodTask.Wait).isEqualTo(waits);
+    pod.advance(Duration.ofSeconds(30));
+    assertThat(task.step()).isInstanceOf(PodTask.Done.class);
+  }
+
+  @Test
+  void stopDoesNotWaitLongForAServerThatHasEnded() throws Exception {
+    new AgentNotes(pod.ports()).expect("test", NextStart.IN_DOUBT);
+    AwaitRefutation task = new AwaitRefutation(pod.ports(), Duration.ofSeconds(30));
+    nodes.getFirst().close();
+
+    assertThat(task.step()).isInstanceOf(PodTask.Wait.class);
+    pod.advance(ClusterSighting.CHANGE_WINDOW);
+    assertThat(task.step()).isInstanceOf(PodTask.Done.class);
   }
 
   @Test
