@@ -13,11 +13,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Reads the records of each partition from all members, for a {@link CountComparison}. */
 final class ReadCounts {
   /** The watch of the pod's own server pauses meanwhile. */
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
+
+  /** The time for the check after the readings, which are worthless without it. */
+  private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(2);
 
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
 
@@ -61,11 +67,14 @@ final class ReadCounts {
   }
 
   private Optional<String> nodeIdOfMember(PodNetwork.Connection server) {
-    return isStableMember(server) ? ask(server, "node").text() : Optional.empty();
+    return isStableMember(server, timeLeft())
+        ? ask(server, "node", timeLeft()).text()
+        : Optional.empty();
   }
 
-  private boolean isStableMember(PodNetwork.Connection server) {
-    return cluster.isStill(ask(server, MemberReport.stabilityCommand(cluster.size())).clusterKey());
+  private boolean isStableMember(PodNetwork.Connection server, Duration within) {
+    return cluster.isStill(
+        ask(server, MemberReport.stabilityCommand(cluster.size()), within).clusterKey());
   }
 
   private List<CountComparison.Reading> read(
@@ -73,30 +82,39 @@ final class ReadCounts {
     List<CountComparison.Reading> readings = new ArrayList<>();
     Optional<PartitionCounts> before = counts(own);
     while (before.isPresent() && readings.size() < CountComparison.LEAD) {
-      List<PartitionCounts> theirs = others.stream().flatMap(one -> counts(one).stream()).toList();
-      Optional<PartitionCounts> after = counts(own);
-      // A member that rebalances lists fewer partitions, which would hide a difference.
-      if (after.isEmpty()
-          || theirs.size() < others.size()
-          || !others.stream().allMatch(this::isStableMember)
-          || !isStableMember(own)) {
-        break;
+      List<PartitionCounts> theirs =
+          fromEach(others, this::counts).stream().flatMap(Optional::stream).toList();
+      Optional<PartitionCounts> after =
+          theirs.size() == others.size() ? counts(own) : Optional.empty();
+      if (after.isPresent()) {
+        readings.add(new CountComparison.Reading(before.get(), theirs, after.get()));
       }
-      readings.add(new CountComparison.Reading(before.get(), theirs, after.get()));
       before = after;
     }
-    return readings;
+    // A member that rebalances lists fewer partitions, which would hide a difference. Each
+    // rebalance has a new key, so one check covers all readings.
+    List<PodNetwork.Connection> all = Stream.concat(Stream.of(own), others.stream()).toList();
+    return readings.isEmpty()
+            || fromEach(all, one -> isStableMember(one, CHECK_TIMEOUT)).contains(false)
+        ? List.of()
+        : readings;
+  }
+
+  private <T> List<T> fromEach(
+      List<PodNetwork.Connection> servers, Function<PodNetwork.Connection, T> question) {
+    return ports
+        .network()
+        .inParallel(servers.stream().<Supplier<T>>map(one -> () -> question.apply(one)).toList());
   }
 
   private Optional<PartitionCounts> counts(PodNetwork.Connection server) {
-    return ask(server, PartitionCounts.COMMAND)
+    return ask(server, PartitionCounts.COMMAND, timeLeft())
         .text()
         .flatMap(text -> PartitionCounts.parse(namespace, text));
   }
 
-  private InfoReply ask(PodNetwork.Connection server, String command) {
-    Duration left = timeLeft();
-    return left.isPositive() ? server.ask(command, left) : new InfoReply.Silence();
+  private static InfoReply ask(PodNetwork.Connection server, String command, Duration within) {
+    return within.isPositive() ? server.ask(command, within) : new InfoReply.Silence();
   }
 
   private Duration timeLeft() {
