@@ -1,6 +1,5 @@
 package io.acko.domain.policy.resize;
 
-
 import io.acko.domain.Clusters;
 import io.acko.domain.Doc;
 import io.acko.domain.TestCluster;

@@ -71,7 +71,10 @@ public final class PlanPrinter {
   public void printChange(TextWriter writer) {
     writer.line("plan for " + preview.key() + " " + where + "; nothing is applied");
     writer.entry("observed", seen());
-    deletes(writer);
+    // A simulated cluster is empty, so it says nothing about the room of the real one.
+    if (now.isPresent()) {
+      deletes(writer);
+    }
     differences(writer);
     addedSettings(writer);
     writer.section("next reconcile");

@@ -303,6 +303,8 @@ class PlanAgreementTest {
     spec.size(3);
 
     assertThat(requireCompletion().risks()).isEmpty();
+    assertThat(printed(plan()))
+        .contains("if a pod crashed now, deleted records would stay deleted");
     assertThat(deletesThatACrashReturns()).isZero();
   }
 
