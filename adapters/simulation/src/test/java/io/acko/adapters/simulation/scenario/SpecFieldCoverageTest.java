@@ -113,7 +113,7 @@ class SpecFieldCoverageTest {
           leaf.kind() == CustomResourceDefinitions.CLUSTERS
               && !leaf.path().endsWith(".description")
               && !walked.admission().warnsOf(walked.variation().edits().getFirst().path());
-      case LIVE, RESTART, SIZE, HIBERNATION, RACKS, PARAMETER, NEXT_POD -> false;
+      case LIVE, RESIZE, RESTART, SIZE, HIBERNATION, RACKS, PARAMETER, NEXT_POD -> false;
       case NEW_PVC, NEW_CLUSTER, IMMUTABLE, DATA_DELETION, TEMPLATE, STATUS -> false;
     };
   }
