@@ -37,7 +37,8 @@ final class ClassArchiveTraining {
   static List<Integer> run(Path folder) throws IOException {
     String manifest = manifest();
     String current = Files.writeString(folder.resolve("current.yaml"), manifest).toString();
-    String edited = manifest.replace("cpu: 500m", "cpu: 1");
+    // Less memory restarts the pods, so the plan also loads the classes of a restart.
+    String edited = manifest.replace("memory: 2Gi", "memory: 1792Mi");
     try (ServerSocket server = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"))) {
       Thread.ofPlatform().daemon().start(() -> hangUp(server));
       Path kubeconfig = folder.resolve("kubeconfig");

@@ -96,7 +96,9 @@ class NameCollisionEndToEndTest {
 
   private static void apply(
       OperatorFixture rig, String space, AckoCluster cluster, int protoFdMax) {
-    Clusters.apply(rig.client, space, cluster.spec(protoFdMax));
+    String restarting = "  enableDynamicConfigUpdate: false\n  aerospikeConfig:";
+    Clusters.apply(
+        rig.client, space, cluster.spec(protoFdMax).replace("  aerospikeConfig:", restarting));
   }
 
   private static void settle(OperatorFixture rig, String space, AckoCluster cluster) {
