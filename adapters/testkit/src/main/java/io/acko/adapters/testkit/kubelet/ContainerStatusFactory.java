@@ -65,7 +65,12 @@ final class ContainerStatusFactory {
   private ContainerStatusBuilder running(Container container, int restarts, Instant since) {
     boolean ready = progress.ready() || !SERVER.equals(container.getName());
     ContainerState state = new ContainerStateBuilder().withNewRunning(Times.text(since)).build();
-    return status(container, restarts).withReady(ready).withStarted(true).withState(state);
+    // The machines have no limits, so each resize is in effect at once.
+    return status(container, restarts)
+        .withReady(ready)
+        .withStarted(true)
+        .withState(state)
+        .withResources(container.getResources());
   }
 
   private ContainerStatusBuilder crashed(
